@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/backlog"
+	"interleave/internal/base/units"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
@@ -110,7 +112,7 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 		return a
 	}
 	if a.SurgesOnly {
-		f.backlog.Judge(a, now)
+		f.backlog.Judge(a, now, backlog.Observations{})
 		return a
 	}
 
@@ -123,60 +125,34 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 	}
 	a.MinOutageNS, a.Failovers = int64(threshold), f.leaderChanges(log, false)
 	a.Transfers = f.leaderChanges(log, true)
-	if f.spec.Rate > 0 {
-		f.judgeOpenLoop(a, now)
-	} else {
-		f.judgeClosedLoop(a, service.Recovery(audit.Interval{From: f.driver.began, To: now}, d, outages))
+	placement := f.leaders.displaced()
+	impairs := func(active fault.Fault) bool { return !active.Kind.StopsNodes() }
+	f.backlog.Judge(a, now, backlog.Observations{
+		ClosedLoop: f.spec.Rate == 0,
+		Throughput: service.Recovery(audit.Interval{From: f.driver.began, To: now}, d, outages),
+		Displaced:  placement != "",
+		Impaired:   slices.ContainsFunc(f.injector.Active(), impairs) || f.cluster.Leaderless() != "",
+	})
+	if a.Backlog != nil && a.Reason == result.DisplacedLeaders {
+		a.Backlog.Cause = placement
+	}
+	if a.LastingLoss != nil {
+		a.LastingLoss.Cause = describeLoss(a, placement)
 	}
 	return a
 }
 
-func (f *faults) judgeOpenLoop(a *reports.Availability, now event.Time) {
-	f.backlog.Judge(a, now)
-	b := a.Backlog
-	// A fault that is still in effect, other than a stopped node, may itself be the cause.
-	faultLasts := slices.ContainsFunc(f.injector.Active(), func(active fault.Fault) bool { return !active.Kind.StopsNodes() })
-	if b.FromNS == 0 || b.Verdict == result.Draining || faultLasts || f.cluster.Leaderless() != "" {
-		return
+// describeLoss returns the text that a result stores as the cause of its lasting loss.
+func describeLoss(a *reports.Availability, placement string) string {
+	if a.Reason == result.DisplacedLeaders {
+		return placement
 	}
-	b.Cause = f.causeOfLoss(a)
-	if b.Cause == "" || b.Verdict == result.StillDegraded {
-		return
+	state, b := "the system collapsed", a.LastingLoss.Backlog
+	if a.Reason == result.LastingFault {
+		state = "the system thrashes while the fault lasts"
 	}
-	b.Verdict = result.Overloaded // the capacity is gone, so nothing needs to sustain the loss
-	if b.Throughput < a.Baseline {
-		a.LastingLoss = &reports.LastingLoss{Before: a.Baseline, After: b.Throughput, Cause: b.Cause}
-	}
-}
-
-func (f *faults) judgeClosedLoop(a *reports.Availability, recovery audit.Recovery) {
-	if recovery.Conclusive {
-		a.Baseline, a.DegradedNS = recovery.Baseline, new(int64(recovery.Degraded))
-	}
-	if recovery.Recovered {
-		a.RecoveryNS = new(int64(recovery.Time))
-	}
-	for _, at := range recovery.At {
-		a.RecoveredNS = append(a.RecoveredNS, int64(at.Sub(f.driver.began)))
-	}
-	if cause := f.causeOfLoss(a); recovery.LastingLoss && cause != "" {
-		a.LastingLoss = &reports.LastingLoss{Before: recovery.Baseline, After: recovery.Final, Cause: cause}
-	}
-	// There is no baseline if the time before the fault was too short to show the stalls of the protocol's own timers.
-	if collapse := f.backlog.ClosedLoopCollapse(a); collapse != nil && recovery.Baseline > 0 {
-		a.Baseline, a.LastingLoss = collapse.Before, collapse
-		a.RecoveryNS, a.RecoveredNS = nil, nil
-		a.DegradedNS = nil // the test on throughput may have missed the collapse
-	}
-}
-
-// causeOfLoss describes a placement of the leaders that can explain worse service at the end of the run. It returns "" if
-// they are placed as well as before, or if the time goes to conflicts instead.
-func (f *faults) causeOfLoss(a *reports.Availability) string {
-	if f.backlog.Thrashes(a) {
-		return ""
-	}
-	return f.leaders.displaced()
+	return fmt.Sprintf("%s: %s requests are in progress instead of %s, and conflicts take %s of their time",
+		state, units.Count(b.Final), units.Digits(b.Before), units.Share(b.Blocking+b.Restarts))
 }
 
 // disruptions returns the periods of the faults, and the times of the elections since the clients started.

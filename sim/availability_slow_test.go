@@ -169,13 +169,21 @@ func TestOpenLoopAfterFaults(t *testing.T) {
 // 1,000 clients that think for 2 s on average offer 500 requests per second, like an open loop.
 func TestClosedLoopWithThinkTimeCollapses(t *testing.T) {
 	const load = "protocol=2pl distribution=zipfian clients=1000 think=exp:2s fault=slow-disk=10:n1@10s+1s duration=16s"
-	if r, a := availabilityOf(t, load); !r.Degraded() || a.LastingLoss == nil || !strings.Contains(a.LastingLoss.Cause, "collapsed") {
+	if r, a := availabilityOf(t, load); r.RecoveryVerdict() != result.Collapsed || !strings.Contains(a.LastingLoss.Cause, "collapsed") {
 		t.Errorf("recovery %v and loss %+v, want a collapse", a.RecoveryNS, a.LastingLoss)
 	}
-	if _, a := availabilityOf(t, strings.Replace(load, "+1s", "+60s", 1)); a.LastingLoss == nil || !strings.Contains(a.LastingLoss.Cause, "while the fault lasts") {
+	if _, a := availabilityOf(t, strings.Replace(load, "+1s", "+60s", 1)); a.Verdict != result.Overloaded || !strings.Contains(a.LastingLoss.Cause, "while the fault lasts") {
 		t.Errorf("with a lasting fault: loss %+v, want one that is no collapse", a.LastingLoss)
 	}
 	if r, a := availabilityOf(t, load+" mpl=16"); r.Degraded() || a.LastingLoss != nil {
 		t.Errorf("with an admission limit: loss %+v, want none", a.LastingLoss)
+	}
+}
+
+// This run ends 0.34 s into a burst, which begins by chance 55 s after the recovery.
+func TestLateBurstKeepsTheTimeToRecover(t *testing.T) {
+	a := runWith(t, strings.Fields("protocol=2pl distribution=zipfian rate=680 fault=surge=3:clients@2s+1s seed=2 duration=80s")...).Availability
+	if a.RecoveryNS == nil || math.Abs(float64(*a.RecoveryNS)-22.4e9) > 1e8 {
+		t.Errorf("%+v, want a recovery in 22.4 s", a.Backlog)
 	}
 }

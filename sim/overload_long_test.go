@@ -15,23 +15,46 @@ import (
 
 var (
 	overloadDraw  = flag.Uint64("overload-draw", 2, "the seed of the cases of TestVerdictsAgreeWithLongerRuns")
-	overloadCases = flag.Int("overload-cases", 10, "their number")
+	closedDraw    = flag.Uint64("closed-draw", 3, "the seed of the cases of TestClosedLoopVerdictsAgreeWithLongerRuns")
+	overloadCases = flag.Int("overload-cases", 10, "the number of cases in each")
 )
 
-// drawOverload returns a random open loop with a fault, at 70 to 95% of the peak throughput of a closed loop.
-func drawOverload(t *testing.T, r *rand.Rand) string {
-	pick := func(values ...string) string { return values[r.IntN(len(values))] + " " }
-	system := "check=false protocol=" + pick("2pl", "2pl", "to", "occ", "2pl-woundwait", "2pl-nowait", "mvto", "ssi") + pick(
+func oneOf(r *rand.Rand, values ...string) string { return values[r.IntN(len(values))] + " " }
+
+// capacities caches the peak throughput of each system that was drawn.
+var capacities = map[string]float64{}
+
+// drawSystem returns a random protocol and workload, a kind of fault, and 70 to 95% of the peak throughput of a closed loop.
+func drawSystem(t *testing.T, r *rand.Rand) (system, fault string, rate float64) {
+	system = "check=false protocol=" + oneOf(r, "2pl", "2pl", "to", "occ", "2pl-woundwait", "2pl-nowait", "mvto", "ssi") + oneOf(r,
 		"distribution=uniform keys=1000", "distribution=uniform keys=300", "distribution=zipfian theta=0.8",
 		"distribution=uniform cpus=1 cpu-op=500us", "distribution=uniform keys=2000 cpus=1 cpu-op=400us")
-	var capacity float64
-	for _, clients := range []string{"4", "8", "16", "32"} {
-		capacity = max(capacity, runWith(t, strings.Fields(system+"duration=4s clients="+clients)...).Throughput)
+	if capacities[system] == 0 {
+		for _, clients := range []string{"4", "8", "16", "32"} {
+			capacities[system] = max(capacities[system], runWith(t, strings.Fields(system+"duration=4s clients="+clients)...).Throughput)
+		}
 	}
-	fault := pick("surge=2:clients", "surge=4:clients", "pause:n2", "slow-disk=10:n1", "crash:leader0", "partition:leader1", "delay=5ms:all")
-	return system + fmt.Sprintf("rate=%.0f seed=%d ", capacity*(0.7+0.25*r.Float64()), 1+r.IntN(1000)) +
-		"clients=" + pick("100", "300") + pick("", "", "", "mpl=8", "mpl=16", "deadline=300ms", "max-open=80") +
-		"fault=" + strings.TrimSpace(fault) + "@4s+" + pick("100ms", "400ms", "1s")
+	fault = oneOf(r, "surge=2:clients", "surge=4:clients", "pause:n2", "slow-disk=10:n1", "crash:leader0", "partition:leader1", "delay=5ms:all")
+	return system, strings.TrimSpace(fault), capacities[system] * (0.7 + 0.25*r.Float64())
+}
+
+// drawOverload returns a random open loop with a fault.
+func drawOverload(t *testing.T, r *rand.Rand) string {
+	system, fault, rate := drawSystem(t, r)
+	return system + fmt.Sprintf("rate=%.0f seed=%d ", rate, 1+r.IntN(1000)) +
+		"clients=" + oneOf(r, "100", "300") + oneOf(r, "", "", "", "mpl=8", "mpl=16", "deadline=300ms", "max-open=80") +
+		"fault=" + fault + "@4s+" + oneOf(r, "100ms", "400ms", "1s")
+}
+
+// drawClosedLoop returns a random closed loop with think time and a fault, and the load that it offers if requests take no time.
+func drawClosedLoop(t *testing.T, r *rand.Rand) (settings string, offered float64) {
+	system, fault, rate := drawSystem(t, r)
+	if strings.HasPrefix(fault, "surge") { // only an open loop can have one
+		fault = "pause:n1"
+	}
+	think := float64(1 + r.IntN(2))
+	return system + fmt.Sprintf("clients=%.0f think=exp:%vs seed=%d ", rate*think, think, 1+r.IntN(1000)) +
+		oneOf(r, "", "", "", "mpl=16", "deadline=300ms") + "fault=" + fault + "@4s+" + oneOf(r, "100ms", "400ms", "1s"), rate
 }
 
 // fate reads the end of a long run from its time series, which the rule under test does not use. The run has failed if,
@@ -61,14 +84,40 @@ func TestVerdictsAgreeWithLongerRuns(t *testing.T) {
 		settings := drawOverload(t, r)
 		short := runOne(t, specOf(t, strings.Fields(settings+"duration=12s")...)[0])
 		long := runOne(t, specOf(t, strings.Fields(settings+"duration=36s")...)[0])
-		outcome := fmt.Sprintf("%s, and then %s", short.Recovery(), fate(long))
+		outcome := fmt.Sprintf("%s, and then %s", short.RecoveryVerdict(), fate(long))
 		counts[outcome]++
-		t.Logf("%s (%s, %s): %s", outcome, long.Recovery(), long.Verdict, settings)
-		if short.Recovery() == result.Recovered && fate(long) == "fails" {
+		t.Logf("%s (%s, %s): %s", outcome, long.RecoveryVerdict(), long.Verdict, settings)
+		if short.RecoveryVerdict() == result.Recovered && fate(long) == "fails" {
 			t.Errorf("a collapse is called a recovery; the backlog is %v", long.OverTime.Backlog)
 		}
 		if short.Availability.Baseline != long.Availability.Baseline {
 			t.Errorf("the baseline is %v in the short run, but %v in the long one", short.Availability.Baseline, long.Availability.Baseline)
+		}
+	}
+	t.Log(counts)
+}
+
+// A closed loop has failed if, in the last third of the long run, it commits under 85% of the offered load. The bound is
+// lower than for an open loop, because normal response times also slow down the clients. The evidence in the manual has 30 cases.
+func TestClosedLoopVerdictsAgreeWithLongerRuns(t *testing.T) {
+	r := rand.New(rand.NewPCG(*closedDraw, 0))
+	counts := map[string]int{}
+	for range *overloadCases {
+		settings, offered := drawClosedLoop(t, r)
+		short := runOne(t, specOf(t, strings.Fields(settings+"duration=12s")...)[0])
+		long := runOne(t, specOf(t, strings.Fields(settings+"duration=36s")...)[0])
+		lastThird := long.OverTime.Commits[len(long.OverTime.Commits)*2/3:]
+		var committed uint64
+		for _, n := range lastThird {
+			committed += n
+		}
+		share := float64(committed) / (offered * float64(len(lastThird)) * float64(long.OverTime.StepNS) / 1e9)
+		fails := long.Verdict.NoProgress() || share < 0.85
+		outcome := fmt.Sprintf("%s, and then fails: %t", short.RecoveryVerdict(), fails)
+		counts[outcome]++
+		t.Logf("%s (%.2f of the load, %s, %s): %s", outcome, share, long.RecoveryVerdict(), long.Verdict, settings)
+		if short.RecoveryVerdict() == result.Recovered && fails {
+			t.Errorf("a lasting loss is called a recovery; the commits are %v", long.OverTime.Commits)
 		}
 	}
 	t.Log(counts)

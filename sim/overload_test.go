@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/reports"
 	"interleave/reports/result"
 )
 
@@ -20,7 +21,7 @@ func TestSurgeDrainsAsAFluid(t *testing.T) {
 		var recovery, backlog, fluid float64
 		for _, run := range specOf(t, strings.Fields(fmt.Sprintf("%srate=%v fault=surge=%v:clients@2s+1s seed=1..%d", server, c.rate, c.factor, seeds))...) {
 			r := runOne(t, run)
-			if mustBeOK(t, r); r.Recovery() != result.Recovered {
+			if mustBeOK(t, r); r.RecoveryVerdict() != result.Recovered {
 				t.Fatalf("rate %v: %+v", c.rate, r.Availability.Backlog)
 			}
 			recovery += float64(*r.Availability.RecoveryNS) / 1e9 / seeds
@@ -45,11 +46,49 @@ func TestAdmissionLimitCuresACollapse(t *testing.T) {
 	}
 	for _, settings := range []string{"protocol=2pl mpl=8", "protocol=occ mpl=8"} {
 		r := runWith(t, strings.Fields(load+settings)...)
-		if mustBeOK(t, r); r.Recovery() != result.Recovered {
+		if mustBeOK(t, r); r.RecoveryVerdict() != result.Recovered {
 			t.Errorf("%s: %+v, want a recovery", settings, r.Availability.Backlog)
 		}
 		if !slices.Equal(r.OverTime.Arrivals, collapsed.OverTime.Arrivals) {
 			t.Errorf("%s has other arrivals", settings)
 		}
+	}
+}
+
+func mustSummarize(t *testing.T, r *result.Result, phrases ...string) {
+	t.Helper()
+	var b strings.Builder
+	if err := reports.WriteAnswer(&b, []*result.Result{r}, reports.Width); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range phrases {
+		if !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
+			t.Errorf("want %q in:\n%s", want, b.String())
+		}
+	}
+}
+
+func TestCollapseOfAClosedLoopIsNamed(t *testing.T) {
+	r := runWith(t, strings.Fields("replication=raft protocol=2pl distribution=uniform keys=300 clients=400 think=exp:1s fault=pause:n1@2s+500ms duration=5s")...)
+	if collapsed, _ := result.CollapsedMetric.Lookup(r); collapsed != 1 || r.RecoveryVerdict() != result.Collapsed {
+		t.Errorf("the metric is %v, with %+v", collapsed, r.Availability)
+	}
+	mustSummarize(t, r, "collapsed", "main overhead: lock wait")
+}
+
+func TestFewRequestsSufficeForATimeToRecover(t *testing.T) {
+	const system = "replication=raft protocol=2pl distribution=uniform "
+	for _, settings := range []string{
+		"rate=100 fault=pause:n1@500ms+300ms duration=2500ms", // few requests before the fault
+		"rate=50 fault=pause:n1@2s+300ms duration=3s seed=2",  // few after it
+	} {
+		a := runWith(t, strings.Fields(system+settings)...).Availability
+		if a.RecoveryNS == nil || math.Abs(float64(*a.RecoveryNS)-300e6) > 20e6 {
+			t.Errorf("%s: %+v, want a recovery as the pause ends", settings, a)
+		}
+	}
+	for _, load := range []string{"rate=100", "clients=2"} {
+		r := runWith(t, strings.Fields(system+load+" fault=pause:n1@20ms+300ms duration=1s")...)
+		mustSummarize(t, r, "baseline too short", "start the first fault later")
 	}
 }

@@ -216,8 +216,8 @@ func TestVerdictAfterASurge(t *testing.T) {
 	thrashing := func(_ *load.Client, running int) (time.Duration, error) {
 		return max(10*ms, time.Duration(running*running)*ms/10), nil
 	}
-	if r := served(t, settings, 0, thrashing); r.Recovery() != result.Collapsed {
-		t.Errorf("without a limit, the verdict is %q", r.Recovery())
+	if r := served(t, settings, 0, thrashing); r.RecoveryVerdict() != result.Collapsed {
+		t.Errorf("without a limit, the verdict is %q", r.RecoveryVerdict())
 	}
 	// The surge leaves a backlog of 800, which drains at 200 per second.
 	recovery, _ := result.RecoveryMetric.Lookup(served(t, settings+"mpl=4", 0, thrashing))

@@ -61,8 +61,8 @@ func TestOverloadPassesTheChecks(t *testing.T) {
 	var commits, abandoned uint64
 	for _, settings := range all {
 		r := measured(t, c, overload+settings+reordered)
-		if r.Verdict != result.VerdictOK || r.Recovery() == "" {
-			t.Errorf("%s: verdict %s (%s), recovery %q", settings, r.Verdict, r.Why, r.Recovery())
+		if r.Verdict != result.VerdictOK || r.RecoveryVerdict() == "" {
+			t.Errorf("%s: verdict %s (%s), recovery %q", settings, r.Verdict, r.Why, r.RecoveryVerdict())
 		}
 		commits += r.Committed
 		abandoned += r.Aborts["deadline"]

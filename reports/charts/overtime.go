@@ -127,7 +127,7 @@ func (s *Set) withWorstSeedFirst(conf *configuration) *configuration {
 			return conf
 		}
 		for seed, r := range runs {
-			if r.Recovery() == result.Collapsed {
+			if r.RecoveryVerdict() == result.Collapsed {
 				collapses[seed]++
 			}
 		}

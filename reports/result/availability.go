@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"interleave/internal/base/settingtable"
 )
@@ -14,6 +15,9 @@ type Availability struct {
 	Faults []Fault `json:"faults"` // the faults that started, in order
 	// SurgesOnly is true if the plan only adds load. Such a run has no outages or failovers.
 	SurgesOnly bool `json:"surges_only,omitempty"`
+
+	Verdict Recovery   `json:"verdict,omitempty"` // the state in which the run ended, since version 0.10
+	Reason  LossReason `json:"reason,omitempty"`  // why service stayed worse, if that is known, since version 0.10
 
 	UnavailableNS int64    `json:"unavailable_ns"` // the total length of the outages
 	Outages       []Outage `json:"outages"`        // the periods in which clients waited for a shard that completed no transaction
@@ -68,6 +72,8 @@ type LastingLoss struct {
 	Before float64 `json:"throughput_before"` // the throughput before the first fault
 	After  float64 `json:"throughput_after"`  // the throughput after the last fault, failover and outage
 	Cause  string  `json:"cause"`             // why it stayed low
+	// Backlog is set if conflicts keep the clients of a closed loop in the system, since version 0.10.
+	Backlog *Backlog `json:"backlog,omitempty"`
 }
 
 // Failover is one leader change.
@@ -152,6 +158,11 @@ func WithLosses(results []*Result) []*Result {
 
 // FaultFreeThroughput returns the throughput of the same run without faults, or 0 if WithLosses has found none.
 func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
+
+// FaultLasts reports whether a fault was in effect up to the given time after the start of the clients.
+func (a *Availability) FaultLasts(until time.Duration) bool {
+	return slices.ContainsFunc(a.Faults, func(f Fault) bool { return f.FromNS < int64(until) && int64(until) <= f.ToNS })
+}
 
 // longestFailover returns the duration of the longest failover, or nil if there was none.
 func (a *Availability) longestFailover() (longest *int64) {

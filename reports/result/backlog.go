@@ -1,11 +1,11 @@
 package result
 
-// Recovery is the state in which an open loop ended after its faults.
+// Recovery is the state in which a run ended after its faults.
 type Recovery string
 
 // The states.
 const (
-	Recovered     Recovery = "recovered"   // the backlog and the latency returned to the baseline, and stayed there
+	Recovered     Recovery = "recovered"   // an open loop's backlog and latency, or a closed loop's throughput, returned to near the baseline
 	Draining      Recovery = "draining"    // the backlog was still shrinking
 	StillDegraded Recovery = "degraded"    // service was still worse than the baseline, without a clear trend
 	Collapsed     Recovery = "collapsed"   // the system no longer served a load that it had served before the faults
@@ -13,7 +13,18 @@ const (
 	NoBaseline    Recovery = "no-baseline" // the first fault came too early to tell
 )
 
-// Backlog says whether an open loop recovered. Its backlog is the requests that are queued or in progress. The rates and
+// LossReason is why service was worse at the end of a run than before its faults.
+type LossReason string
+
+// The reasons. A collapse that a fault triggered has none, because it sustains itself.
+const (
+	DisplacedLeaders LossReason = "displaced-leaders" // failovers left the leaders worse placed
+	LastingFault     LossReason = "lasting-fault"     // a fault was still in effect
+	ExcessLoad       LossReason = "excess-load"       // no baseline shows that the system ever served the load
+	Chance           LossReason = "chance"            // the loss began long after any fault or election
+)
+
+// Backlog is the evidence for a verdict. The backlog is the requests that are queued or in progress. The rates and
 // shares describe the end of a run that did not recover: the second half of the time since the last fault or election.
 type Backlog struct {
 	Verdict Recovery `json:"verdict"` // recovered, draining, degraded, collapsed, overloaded or no-baseline
@@ -31,6 +42,8 @@ type Backlog struct {
 }
 
 // Recovery returns the state in which an open loop with faults ended. It is "" for other runs, and before version 0.9.
+//
+// Deprecated: Use [Result.RecoveryVerdict], which also covers those runs.
 func (r *Result) Recovery() Recovery {
 	if !r.Faulted() || r.Availability.Backlog == nil {
 		return ""
@@ -38,15 +51,47 @@ func (r *Result) Recovery() Recovery {
 	return r.Availability.Backlog.Verdict
 }
 
-// collapsed returns 1 for a collapse, and 0 if the backlog has drained or is draining. Other verdicts do not rule out a
-// collapse, and give nil.
+// RecoveryVerdict returns the state in which a run ended after its faults. It is "" if no fault began, and for a
+// measurement that has only outages. For a result from before version 0.10, it is derived from the other fields.
+func (r *Result) RecoveryVerdict() Recovery {
+	switch a := r.Availability; {
+	case !r.Faulted():
+		return ""
+	case a.storedVerdict() != "":
+		return a.storedVerdict()
+	case a.RecoveryNS != nil:
+		return Recovered
+	case r.Degraded():
+		return StillDegraded
+	case r.Measured != nil:
+		return ""
+	default:
+		return NoBaseline
+	}
+}
+
+func (a *Availability) storedVerdict() Recovery {
+	if a.Backlog != nil {
+		return a.Backlog.Verdict
+	}
+	return a.Verdict
+}
+
+// FinalBacklog returns the backlog of an open loop, or of a closed loop that ends up thrashing. It is nil for other runs.
+func (a *Availability) FinalBacklog() *Backlog {
+	if a.Backlog == nil && a.LastingLoss != nil {
+		return a.LastingLoss.Backlog
+	}
+	return a.Backlog
+}
+
+// collapsed returns 1 for a collapse, and 0 if the run has recovered or is draining. Other verdicts do not rule out a
+// collapse, and give nil. So does a result without a stored verdict, whose CSV files must remain reproducible.
 func (a *Availability) collapsed() *int {
-	switch b := a.Backlog; {
-	case b == nil:
-		return nil
-	case b.Verdict == Collapsed:
+	switch a.storedVerdict() {
+	case Collapsed:
 		return new(1)
-	case b.Verdict == Recovered, b.Verdict == Draining:
+	case Recovered, Draining:
 		return new(0)
 	default:
 		return nil

@@ -64,7 +64,7 @@ var (
 	UnavailableMetric = define("unavailable_ns", metric.Time, lower, "total length of the outages", ofFaults(func(a *Availability) *int64 { return &a.UnavailableNS })).titled("unavailable time")
 	FailoverMetric    = define("failover_max_ns", metric.Time, lower, "duration of the longest failover; undefined without one", ofFaults((*Availability).longestFailover).simulatedOnly()).titled("longest failover").aliased("failover")
 	RecoveryMetric    = define("recovery_ns", metric.Time, lower, "longest time from the start of a fault until its outage and degraded time have ended", ofFaults(func(a *Availability) *int64 { return a.RecoveryNS })).titled("time to recover")
-	CollapsedMetric   = define("collapsed", metric.Number, lower, "open loop: 1 if the run collapsed after a fault, 0 if it recovered or is draining, and otherwise undefined", ofFaults((*Availability).collapsed))
+	CollapsedMetric   = define("collapsed", metric.Number, lower, "1 if the run collapsed after a fault, 0 if it recovered or is draining, and otherwise undefined", ofFaults((*Availability).collapsed))
 	DegradedMetric    = define("degraded_ns", metric.Time, lower, "time outside outages in which throughput was below 70% of its mean before the first fault; in an open loop, in which the backlog was above that baseline", ofFaults(func(a *Availability) *int64 { return a.DegradedNS })).titled("degraded time")
 )
 

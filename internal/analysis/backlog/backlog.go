@@ -1,20 +1,21 @@
-// Package backlog decides whether an open loop has recovered from its faults. Simulated and measured runs share it.
+// Package backlog decides whether a run has recovered from its faults. Simulated and measured runs share it.
 //
-// Throughput cannot tell: it equals the arrival rate in a healthy system, and may do so in one whose queue is seconds
-// long. The rule therefore uses the backlog, the requests that are queued or in progress. By Little's law, the backlog
+// A detector compares the run with its baseline, the time before the first fault, and finds how it ends. One function,
+// verdict, turns that ending into the verdict and its reason. Each kind of loop needs its own detector.
+//
+// The throughput of an open loop equals the arrival rate in a healthy system, and may do so in one whose queue is seconds
+// long. Its detector therefore uses the backlog, the requests that are queued or in progress. By Little's law, the backlog
 // divided by the throughput is the mean latency, and unlike that of the finished requests, it rises at once when
 // requests get stuck.
 //
-// The baseline is the time before the first fault. An excursion is a later period with an outage, a higher latency or
-// more lost requests. A run has recovered unless it ends in one. If it does, the second half of the time since the last
-// fault decides the verdict: the run has collapsed if it served fewer requests than arrived, and is draining if it
-// served more.
+// The backlog of a closed loop cannot exceed its clients, so it stops growing even in a collapse. Its detector therefore
+// uses the drops in throughput that package audit finds. docs/evidence/simulator.md has the accuracy of both.
 package backlog
 
 import (
-	"slices"
 	"time"
 
+	"interleave/internal/check/audit"
 	"interleave/reports/result"
 	"interleave/sim/event"
 )
@@ -31,91 +32,79 @@ const (
 	aftermath = 500 * time.Millisecond
 )
 
-// Judge completes the availability of an open loop with its baseline, degraded time, time to recover and verdict.
+// Observations are what a Recorder cannot see. The zero value describes an open loop whose only faults are surges.
+type Observations struct {
+	ClosedLoop bool
+	Throughput audit.Recovery
+	Displaced  bool // failovers have left the leaders worse placed than at the start
+	Impaired   bool // a shard has no leader, or a fault other than a stopped node is still in effect
+}
+
+// A state is the service at the end of a run, compared with the baseline.
+type state int
+
+const (
+	unknown       state = iota // the baseline is too short
+	normal                     // as good as in the baseline
+	worse                      // without a clear trend
+	catchingUp                 // worse, but more requests are served than arrive
+	fallingBehind              // a load that was served in the baseline no longer is
+	alwaysBehind               // no baseline shows that the load was ever served
+)
+
+// An ending is a state, with the circumstances that can explain it.
+type ending struct {
+	state state
+	final totals // the period that shows the state, unless that is normal or unknown
+
+	displaced   bool // the placement of the leaders explains a loss
+	faultLasts  bool // a fault that is still in effect explains it
+	spontaneous bool // it began long after any fault or election
+}
+
+// Judge completes a with the baseline, the degraded time, the time to recover and the verdict. It leaves the texts of
+// causes empty.
 // REQUIRES: a has at least one fault, and its outages and failovers.
-func (r *Recorder) Judge(a *result.Availability, now event.Time) {
+func (r *Recorder) Judge(a *result.Availability, now event.Time, o Observations) {
 	r.advance(now)
 	r.samples = append(r.samples, r.now)
-	first := time.Duration(a.Faults[0].FromNS)
-	// The system starts empty, so the baseline omits its first quarter.
-	from, to := r.index(first/4), r.index(first)
-	base := r.samples[to].since(r.samples[from])
-	b := &result.Backlog{Final: uint64(r.now.backlog())}
-	a.Backlog = b
-	if base.arrived < minRequests || r.samples[from].served == 0 {
-		b.Verdict = result.NoBaseline
-		if final := r.finalPeriod(a, 0, r.now.elapsed); significant(final.backlog(), final) && r.at(r.now.elapsed/2).served > 0 {
-			b.Verdict = result.Overloaded
-			describe(b, final)
-		}
-		return
+	if o.ClosedLoop {
+		a.Verdict, a.Reason = verdict(r.closedLoop(a, o))
+	} else {
+		a.Verdict, a.Reason = verdict(r.openLoop(a, o))
 	}
-	a.Baseline, b.Before = base.perSecond(base.served), base.perSecond(base.waited)
-	if overloaded(r.samples[from], base) {
-		b.Verdict = result.Overloaded
-		describe(b, r.finalPeriod(a, 0, r.now.elapsed))
-		return
-	}
-
-	var degraded, longest time.Duration
-	b.Verdict = result.Recovered
-	for _, e := range r.excursions(a, from, to) {
-		start, triggered := onset(a, e)
-		switch {
-		case e.lasts:
-			b.FromNS, b.Spontaneous = int64(start), !triggered
-			r.judgeEnd(a, base, e.from)
-		case !triggered:
-			continue // near capacity, the backlog also swells and drains by chance
-		default:
-			longest = max(longest, e.to-start)
-			a.RecoveredNS = append(a.RecoveredNS, int64(e.to))
-		}
-		degraded += e.to - max(e.from, first)
-	}
-	a.DegradedNS = new(max(0, int64(degraded)-a.UnavailableNS))
-	if b.Verdict == result.Recovered {
-		a.RecoveryNS = new(int64(longest))
+	if b := a.FinalBacklog(); b != nil {
+		b.Verdict = a.Verdict
 	}
 }
 
-// overloaded reports whether the system fell behind in its baseline, which follows the given start of the run. A deadline
-// or a full queue keeps the backlog from growing, and the system then loses ever more requests, or most of them.
-func overloaded(start, base totals) bool {
-	expected := float64(toleratedShare * start.servedShare() * base.arrived)
-	return significant(base.backlog(), base) || significant(expected-base.served, base) || base.served < base.arrived/2
-}
-
-// excursions returns those after the baseline, which lasts from one sample to another.
-func (r *Recorder) excursions(a *result.Availability, from, to int) []excursion {
-	baseline, after := r.samples[from:to+1], r.samples[to:]
-	base := r.samples[to].since(r.samples[from])
-	latency, share := base.waited/base.served, base.servedShare()
-	slower := func(t totals) float64 {
-		return (ratio(t.waited, latency) - float64(toleratedSlowdown*t.served)) / (toleratedSlowdown - 1)
+func verdict(e ending) (result.Recovery, result.LossReason) {
+	var reason result.LossReason
+	switch {
+	case e.displaced:
+		reason = result.DisplacedLeaders
+	case e.faultLasts:
+		reason = result.LastingFault
+	case e.spontaneous:
+		reason = result.Chance
 	}
-	losesMore := func(t totals) float64 {
-		return (float64(toleratedShare*(t.served+t.lost)) - t.served/share) / (1 - toleratedShare)
-	}
-	all := slices.Concat(excursions(baseline, after, slower), excursions(baseline, after, losesMore))
-	for _, o := range a.Outages {
-		all = append(all, excursion{time.Duration(o.FromNS), time.Duration(o.ToNS), o.ToNS >= int64(r.now.elapsed)})
-	}
-	return merged(all)
-}
-
-// onset returns the time from which an excursion counts, and whether a fault or an election has triggered it. An
-// excursion that begins long after the start of its fault, as at a node's restart, counts from its own start.
-func onset(a *result.Availability, e excursion) (start time.Duration, triggered bool) {
-	near := func(fromNS, toNS int64) bool { return fromNS < int64(e.to) && int64(e.from-aftermath) <= toNS }
-	for _, f := range a.Faults {
-		if near(f.FromNS, f.FromNS) && f.FromNS <= int64(e.from+aftermath) {
-			return time.Duration(f.FromNS), true
+	switch e.state {
+	case unknown:
+		return result.NoBaseline, reason
+	case normal:
+		return result.Recovered, reason
+	case worse:
+		return result.StillDegraded, reason
+	case catchingUp:
+		return result.Draining, reason
+	case alwaysBehind:
+		return result.Overloaded, result.ExcessLoad
+	case fallingBehind:
+		if e.displaced || e.faultLasts { // the capacity is gone, so nothing needs to sustain the loss
+			return result.Overloaded, reason
 		}
-		triggered = triggered || near(f.FromNS, f.ToNS)
+		return result.Collapsed, reason
+	default:
+		panic("backlog: a state has no verdict")
 	}
-	for _, f := range slices.Concat(a.Failovers, a.Transfers) {
-		triggered = triggered || near(f.ElectedNS, f.ElectedNS)
-	}
-	return e.from, triggered
 }

@@ -49,7 +49,7 @@ func (q queue) judge(seed uint64, seconds float64) *result.Availability {
 	if q.late {
 		a.Faults = append(a.Faults, result.Fault{FromNS: int64(seconds*1e9) - 1e9, ToNS: int64(seconds*1e9) - 1e8})
 	}
-	r.Judge(a, event.Time(seconds*1e9))
+	r.Judge(a, event.Time(seconds*1e9), Observations{})
 	return a
 }
 
@@ -113,8 +113,23 @@ func TestARecoveryMustLast(t *testing.T) {
 		return phases(2000, 0, 2000)(at, 0)
 	}
 	a := queue{rate: 1000, capacity: relapse}.judge(1, 15)
-	if b := a.Backlog; b.Verdict != result.Collapsed || !b.Spontaneous || math.Abs(float64(b.FromNS)-12e9) > 1e8 || len(a.RecoveredNS) != 1 {
+	if b := a.Backlog; b.Verdict != result.Collapsed || a.Reason != result.Chance || math.Abs(float64(b.FromNS)-12e9) > 1e8 || len(a.RecoveredNS) != 1 {
 		t.Errorf("%+v after recoveries at %v, want one recovery and a spontaneous collapse at 12 s", b, a.RecoveredNS)
+	}
+}
+
+func TestABurstAtTheEndIsNoRelapse(t *testing.T) {
+	q := queue{rate: 1000, capacity: func(at float64, _ int) float64 {
+		if 12 < at && at < 12.3 {
+			return 300
+		}
+		return phases(2000, 0, 2000)(at, 0)
+	}}
+	want := *q.judge(1, 11).RecoveryNS
+	for _, seconds := range []float64{12.1, 12.3, 12.4, 12.5, 13} {
+		if a := q.judge(1, seconds); a.RecoveryNS == nil || *a.RecoveryNS != want {
+			t.Errorf("after %v s: %+v, want a recovery in %v", seconds, a.Backlog, time.Duration(want))
+		}
 	}
 }
 

@@ -17,11 +17,15 @@ type excursion struct {
 //
 // An excursion lasts from a minimum of the excess to a maximum. It counts if it rises by several times as much as the
 // baseline ever did, and is over once the excess has fallen by as much. If the run ends sooner, a smaller fall suffices,
-// unless the excursion has already resumed after a similar one.
-func excursions(baseline, after []totals, excess func(totals) float64) (all []excursion) {
+// unless the excursion has already resumed after a similar one. That fall must span many requests, unless the test on
+// throughput has confirmed the recovery.
+func excursions(baseline, after []totals, excess func(totals) float64, confirmed bool) (all []excursion) {
 	const margin = 4 // the busy periods of a queue have a long tail, of which a baseline shows little
-	ordinary := max(2*minRequests, largestRise(baseline, excess))
-	noise := float64(margin * ordinary)
+	ordinary := largestRise(baseline, excess)
+	noise := float64(margin * max(2*minRequests, ordinary))
+	if !confirmed {
+		ordinary = max(2*minRequests, ordinary)
+	}
 	low, high, end := after[0], after[0], after[0]
 	var fall, deepest, relapse float64 // from the maximum: now, at most, and at most before the latest maximum
 	for _, s := range after {
@@ -43,7 +47,7 @@ func excursions(baseline, after []totals, excess func(totals) float64) (all []ex
 		}
 	}
 	if excess(high)-excess(low) >= noise {
-		all = append(all, excursion{low.elapsed, end.elapsed, fall < max(ordinary, 2*relapse)})
+		all = append(all, excursion{low.elapsed, end.elapsed, fall <= max(ordinary, 2*relapse)})
 	}
 	return all
 }

@@ -24,7 +24,7 @@ const (
 	ClientLimit     Kind = "client-limit"     // arrivals wait for a free client; value is that wait's share of latency
 	Failed          Kind = "failed"           // a run failed a check, or reached a limit
 	Unstable        Kind = "unstable"         // a run stopped making progress, or had a growing backlog
-	Collapsed       Kind = "collapsed"        // an open loop collapsed after a fault; value is the share of such seeds
+	Collapsed       Kind = "collapsed"        // it collapsed after a fault; value is the share of such seeds
 	NotRecovered    Kind = "not-recovered"    // it is overloaded, draining or degraded at the end; value is the share of such seeds
 	NoPeak          Kind = "no-peak"          // no load is stable and meets the condition
 	MissingClass    Kind = "missing-class"    // no request of a class committed
@@ -73,8 +73,9 @@ type Caveat struct {
 	Seeds      int     `json:"seeds,omitempty"`       // the number of seeds, if that matters
 	// Rejected is the share of rejected arrivals among the requests that a side gave up.
 	Rejected float64 `json:"rejected,omitempty"`
-	// Backlog is the verdict on an open loop with faults, with the means over the seeds that it is about.
+	// Backlog is the backlog after the faults, with the means over the seeds that it is about.
 	Backlog *result.Backlog `json:"backlog,omitempty"`
+	Ending  Ending          `json:"ending,omitzero"` // how those seeds ended after their faults
 	// Detail is the verdict of a run, the condition of a peak, an isolation level, the main reason for aborts, or the
 	// names of a policy, of unequal settings or of steps without latches.
 	Detail string       `json:"detail,omitempty"`

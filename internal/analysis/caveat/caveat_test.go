@@ -197,7 +197,7 @@ func TestClientLimit(t *testing.T) {
 	want(t, "", Of(closed(waits(500, 0))))
 	want(t, "", Of(side(open+`,"mpl":4`, waits(500, 0))))
 	want(t, "", Of(side(open, waits(500, 0), noted(note.CPUSaturated))))
-	want(t, "", Of(side(open, waits(500, 0), func(r *result.Result) { fake.AddFault(r, result.Availability{}) })))
+	want(t, "", Of(side(open, waits(500, 0), func(r *result.Result) { fake.AddFault(r, result.Availability{RecoveryNS: new(int64)}) })))
 	// At 1,000 arrivals a second, a service time of 100 ms keeps 100 clients busy.
 	want(t, "client-limit zone:far 0.5 --clients 1000", Of(side(open, func(r *result.Result) {
 		r.Zones = &result.Zones{Clients: []result.Class{{Name: "far", Breakdown: spent(500, 0), Latency: result.Latency{MeanNS: 2e8}}, {Name: "near"}}}

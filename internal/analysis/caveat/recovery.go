@@ -5,28 +5,71 @@ import (
 	"time"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
 )
 
-// recovery returns the caveat of an open loop that did not recover from its faults.
+// Ending is how some runs ended after their faults.
+type Ending struct {
+	Verdict result.Recovery     `json:"verdict"`            // the verdict on the runs
+	Reason  result.LossReason   `json:"reason,omitempty"`   // why service stayed worse, if all runs have the same reason
+	Loss    *result.LastingLoss `json:"loss,omitempty"`     // the mean throughputs, if all are closed loops with a lasting loss
+	KeepsUp bool                `json:"keeps_up,omitempty"` // true if the final backlog and throughput look normal
+}
+
+// recovery returns the caveat of a side that did not fully recover from its faults, or whose runs cannot tell.
 func (s Side) recovery() List {
-	runs := runset.Unrecovered(s.Runs)
-	if runs == nil {
-		return nil
+	if runs := runset.Unrecovered(s.Runs); runs != nil {
+		return List{s.unrecovered(runs)}
 	}
-	first := runs[0]
-	c := Caveat{Kind: NotRecovered, Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: runset.MeanBacklog(runs)}
-	if first.Recovery() == result.Collapsed {
+	var all List
+	if runs := slices.DeleteFunc(slices.Clone(s.Runs), func(r *result.Result) bool { return !runset.HasLastingLoss(r) }); len(runs) > 0 {
+		all = List{s.unrecovered(runs)}
+	}
+	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.RecoveryVerdict() == result.NoBaseline }) {
+		all = append(all, Caveat{Kind: Undefined, Metric: result.RecoveryMetric.Name, Ending: Ending{Verdict: result.NoBaseline}})
+	}
+	return all
+}
+
+// unrecovered returns the caveat about some runs of the side.
+func (s Side) unrecovered(runs []*result.Result) Caveat {
+	first, b := runs[0], runset.MeanBacklog(runs)
+	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(upgrade.Results(runs)), Loss: meanLoss(runs)}
+	end.KeepsUp = b != nil && float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate)
+	c := Caveat{Kind: NotRecovered, Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
+	if end.Verdict == result.Collapsed {
 		c.Kind = Collapsed
 	}
 	// Time may tell, unless a fault or its effect on the leaders remains.
-	duration := time.Duration(first.WarmupNS + first.WindowNS)
-	lasts := c.Backlog.Cause != "" || slices.ContainsFunc(first.Availability.Faults, func(f result.Fault) bool { return f.ToNS >= int64(duration) })
-	undecided := first.Recovery() == result.Draining || first.Recovery() == result.StillDegraded && !lasts
+	lasts := end.Reason == result.LastingFault || end.Reason == result.DisplacedLeaders
+	undecided := end.Verdict == result.Draining || end.Verdict == result.StillDegraded && !lasts
 	if undecided && first.Settings().Duration > 0 {
-		c.Advice = note.Changes{}.Set("duration", units.Duration(units.ThreeDigits(2*duration)))
+		c.Advice = note.Changes{}.Set("duration", units.Duration(units.ThreeDigits(2*time.Duration(first.WarmupNS+first.WindowNS))))
 	}
-	return List{c}
+	return c
+}
+
+func commonReason(runs []*result.Result) result.LossReason {
+	reason := runs[0].Availability.Reason
+	if slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Availability.Reason != reason }) {
+		return ""
+	}
+	return reason
+}
+
+func meanLoss(runs []*result.Result) *result.LastingLoss {
+	mean := &result.LastingLoss{}
+	for _, r := range runs {
+		loss := r.Availability.LastingLoss
+		if loss == nil || runset.JudgedByBacklog(r) {
+			return nil
+		}
+		mean.Before += loss.Before / float64(len(runs))
+		mean.After += loss.After / float64(len(runs))
+	}
+	mean.Cause = runs[0].Availability.LastingLoss.Cause
+	return mean
 }

@@ -119,7 +119,8 @@ func outage(d *result.Definition) *Metric {
 			switch {
 			case !r.Faulted():
 				return 0, false
-			case d == &result.RecoveryMetric && r.Recovery() == result.StillDegraded: // it may have recovered just before the end
+			case d == &result.RecoveryMetric && runset.JudgedByBacklog(r) && r.RecoveryVerdict() == result.StillDegraded:
+				// It may have recovered just before the end.
 				return result.DegradedMetric.Value(r, metric.All) + float64(r.Availability.UnavailableNS), true
 			case d == &result.RecoveryMetric && r.Degraded():
 				return float64(r.WarmupNS + r.WindowNS - r.Availability.Faults[0].FromNS), true
@@ -165,7 +166,7 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 		}
 	}
 	// Before version 0.9, the recovery of an open loop was that of its throughput.
-	otherRecovery := slices.ContainsFunc(pairs, func(p pair) bool { return (p.old.Recovery() == "") != (p.new.Recovery() == "") })
+	otherRecovery := slices.ContainsFunc(pairs, func(p pair) bool { return runset.JudgedByBacklog(p.old) != runset.JudgedByBacklog(p.new) })
 	for _, m := range faultMetrics {
 		switch c := m.change(pairs); {
 		case c.Seeds == 0:

@@ -91,6 +91,11 @@ var changes = []change{
 	{release: "0.9", search: "tuning", correctedFields: []string{"caveats*"}},
 	{release: "0.9", search: "sensitivity", correctedFields: []string{"questions.caveats*", "*.reason"}},
 
+	{release: "0.10", convert: deriveVerdict},
+	{release: "0.10", redefined: copyRevisedRecovery, measurements: "the verdicts on recovery"},
+	{release: "0.10", added: copyVerdict},
+	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*"}},
+	{release: "0.10", search: "sensitivity", correctedFields: []string{"questions.caveats*"}},
 	{release: "0.10", added: field(func(r *result.Result) *[]string { return &r.Resources.LatchedSteps })},
 	{release: "0.10", added: field(func(r *result.Result) *int64 { return &r.Resources.LatchWaitNS })},
 }
@@ -164,24 +169,6 @@ func copyAvailability(stored, repeated *result.Result) bool {
 	}
 	stored.Availability = repeated.Availability
 	return true
-}
-
-// copyRecovery covers release 0.9, which judges an open loop by its backlog, and no longer blames the placement of leaders
-// for thrashing.
-func copyRecovery(stored, repeated *result.Result) bool {
-	old, now := stored.Availability, repeated.Availability
-	if old == nil || now == nil || now.Backlog == nil && reflect.DeepEqual(old.LastingLoss, now.LastingLoss) {
-		return false
-	}
-	old.Backlog, old.Baseline, old.LastingLoss = now.Backlog, now.Baseline, now.LastingLoss
-	old.DegradedNS, old.RecoveryNS, old.RecoveredNS = now.DegradedNS, now.RecoveryNS, now.RecoveredNS
-	return true
-}
-
-func copyRecoveries(stored, repeated *result.Result) {
-	if stored.Availability != nil && repeated.Availability != nil && stored.Availability.RecoveredNS == nil {
-		stored.Availability.RecoveredNS = repeated.Availability.RecoveredNS
-	}
 }
 
 // renameFlags returns change.convert for flags that got the new names in names.Aliases.

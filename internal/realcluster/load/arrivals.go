@@ -184,7 +184,7 @@ func (a *arrivals) availability(now event.Time) *result.Availability {
 	}
 	slices.SortStableFunc(all.Faults, func(x, y result.Fault) int { return cmp.Compare(x.FromNS, y.FromNS) })
 	if len(all.Faults) > 0 {
-		a.backlog.Judge(all, now)
+		a.backlog.Judge(all, now, backlog.Observations{})
 	}
 	return all
 }

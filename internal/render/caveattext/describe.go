@@ -79,6 +79,9 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.MissedCondition:
 		return side + " met " + prose.Unbroken(c.Detail) + " in the search, but has " + m.Format(c.Value) + " on fresh seeds"
 	case caveat.Undefined:
+		if c.Ending.Verdict == result.NoBaseline {
+			return "the time to recover of " + side + " needs a longer baseline; start the first fault later"
+		}
 		return "in a run of " + side + ", " + prose.Quoted(c.Metric) + " is " + m.FormatUndefined()
 	case caveat.UnequalLength:
 		return wording.Sprintf("%s is a total, over %s requests of %s but %s of %s; set %v or %v", prose.Quoted(c.Metric),

@@ -1,7 +1,6 @@
 package caveattext
 
 import (
-	"cmp"
 	"fmt"
 
 	"interleave/internal/analysis/caveat"
@@ -11,35 +10,59 @@ import (
 	"interleave/reports/result"
 )
 
-// unrecovered says how an open loop ended after its faults.
+// unrecovered says how a side ended after its faults.
 func unrecovered(c caveat.Caveat, side string) string {
-	b := c.Backlog
-	if b == nil { // only in a stored report that was edited
-		return side + " did not recover"
-	}
 	if c.Seeds > 1 {
 		side = fmt.Sprintf("on %.0f of %d seeds, %s", c.Value*float64(c.Seeds), c.Seeds, side)
 	}
-	serves := side + " ends up serving " + units.Rate(b.Throughput) + " of " + units.Rate(b.ArrivalRate) + " arrivals per second"
+	text := side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
+	if c.Kind == caveat.Collapsed {
+		text += enclosed("; main overhead: ", Overhead(c.Backlog), "")
+	}
+	return text
+}
+
+func finalService(end caveat.Ending, b *result.Backlog) string {
+	switch loss := end.Loss; {
+	case loss != nil && end.Verdict == result.Recovered:
+		return "regains enough throughput to have a time to recover, but only " + units.Rate(loss.After) + " of its former " + units.Rate(loss.Before) + " txn/s"
+	case loss != nil:
+		return "ends up at " + units.Rate(loss.After) + " txn/s, down from " + units.Rate(loss.Before)
+	case b == nil:
+		return "has not regained its throughput when the run ends"
+	}
+	serves := "ends up serving " + units.Rate(b.Throughput) + " of " + units.Rate(b.ArrivalRate) + " arrivals per second"
 	backlog := "a backlog of " + units.Count(b.Final) + ", against a mean of " + units.Digits(b.Before) + " before the fault"
-	cause := input.Printable(b.Cause)
 	switch {
-	case b.Verdict == result.Collapsed && b.Spontaneous:
-		return serves + ", after a later collapse that no fault triggered" + enclosed("; main overhead: ", Overhead(b), "")
-	case b.Verdict == result.Collapsed:
-		return serves + enclosed("; main overhead: ", Overhead(b), "")
-	case b.Verdict == result.Overloaded && b.Before == 0:
-		return serves + "; to tell whether the fault is the cause, start it later"
-	case b.Verdict == result.Overloaded && b.FromNS == 0:
-		return serves + ", and did not sustain this load before the fault either"
-	case b.Verdict == result.Overloaded:
-		return serves + ", because " + cmp.Or(cause, "the load exceeds its capacity while the fault lasts")
-	case float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate): // these numbers would suggest a recovery
-		return side + " keeps up, but the run does not show it staying at its former latency" + enclosed("; ", cause, "")
+	case b.Verdict == result.Collapsed, b.Verdict == result.Overloaded:
+		return serves
+	case end.KeepsUp: // the numbers would suggest a recovery
+		return "keeps up, but the run does not show it staying at its former latency"
 	case b.Verdict == result.Draining:
-		return side + " is still draining " + backlog
+		return "is still draining " + backlog
 	default:
-		return serves + ", with " + backlog + enclosed(", because ", cause, "")
+		return serves + ", with " + backlog
+	}
+}
+
+func whyWorse(end caveat.Ending, b *result.Backlog) string {
+	switch {
+	case b == nil && end.Loss != nil:
+		return ", because " + input.Printable(end.Loss.Cause)
+	case b != nil && b.Cause != "":
+		return ", because " + input.Printable(b.Cause)
+	case end.Reason == result.Chance && end.Verdict == result.Collapsed:
+		return ", after a later collapse that no fault triggered"
+	case end.Reason == result.ExcessLoad && b != nil && b.Before == 0:
+		return "; to tell whether the fault is the cause, start it later"
+	case end.Reason == result.ExcessLoad:
+		return ", and did not sustain this load before the fault either"
+	case end.Reason == result.LastingFault && end.Verdict == result.Overloaded:
+		return ", because the load exceeds its capacity while the fault lasts"
+	case end.Reason == result.LastingFault:
+		return "; a fault is still in effect"
+	default:
+		return ""
 	}
 }
 
@@ -47,7 +70,7 @@ func unrecovered(c caveat.Caveat, side string) string {
 // "" if conflicts are negligible.
 func Overhead(b *result.Backlog) string {
 	switch {
-	case b.Blocking+b.Restarts < runset.Contended:
+	case !runset.EndsContended(b):
 		return ""
 	case b.Blocking >= b.Restarts:
 		return "lock wait " + units.Share(b.Blocking)

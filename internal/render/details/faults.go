@@ -74,7 +74,8 @@ func (t runTables) faultEvents() string {
 			g.Add(append(t.Label(r), units.Time(e.from), units.Time(e.to-e.from), e.event)...)
 		}
 		if loss := r.Availability.LastingLoss; loss != nil {
-			g.Add(append(t.Label(r), "", "", runtext.LastingLoss(loss))...)
+			text := "throughput stayed at " + units.Rate(loss.After) + "/s, down from " + units.Rate(loss.Before) + "/s, because " + loss.Cause
+			g.Add(append(t.Label(r), "", "", text)...)
 		}
 	}
 	if len(g.Rows) == 0 {

@@ -132,7 +132,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 	if result.HasDeadlines(results...) {
 		requested = append(requested, result.GoodputMetric, result.MissedMetric)
 	}
-	if slices.ContainsFunc(results, func(r *result.Result) bool { return r.Recovery() != "" }) {
+	if slices.ContainsFunc(results, func(r *result.Result) bool { return r.RecoveryVerdict() != "" }) {
 		requested = append(requested, result.CollapsedMetric, result.RecoveryMetric)
 	}
 	for i := range requested {

@@ -11,7 +11,7 @@ import (
 	"interleave/reports/result"
 )
 
-// Recoveries says which open loops recover from their faults, or returns nil if none has a verdict. The caveats have
+// Recoveries says which variants recover from their faults, or returns nil if none has a verdict. The caveats have
 // the details of those that do not.
 func Recoveries(c *rank.Comparison) []string {
 	var items []string
@@ -24,7 +24,7 @@ func Recoveries(c *rank.Comparison) []string {
 			if runs := runset.Unrecovered(v.Runs); runs != nil {
 				names = append(names, prose.Quoted(v.PlainName)+someSeeds(len(runs), len(v.Runs)))
 				always += len(runs) / len(v.Runs)
-			} else if !slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Recovery() != result.Recovered }) {
+			} else if !slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.RecoveryVerdict() != result.Recovered }) {
 				recovered++
 			}
 		}
@@ -39,6 +39,8 @@ func Recoveries(c *rank.Comparison) []string {
 	switch {
 	case recovered+failed == 0:
 		return nil
+	case recovered == total && slices.ContainsFunc(c.Results, runset.HasLastingLoss):
+		return []string{"Throughput recovers, but not always in full."}
 	case recovered == total:
 		return []string{"Every run recovers."}
 	case failed == 0, len(items) > prose.MaxListed:

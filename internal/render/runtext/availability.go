@@ -51,15 +51,12 @@ func AvailabilityMetrics() []AvailabilityMetric {
 // number. raw is empty if there is no mean.
 func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	if worst := runset.Unrecovered(runs); m.Name == TimeToRecover.Name && worst != nil {
-		return verdictCell(worst, len(runs)), ""
-	}
-	if m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Degraded) {
-		return "still degraded", "" // a mean over only the runs that recovered would be too low
+		return verdictCell(worst, len(runs)), "" // a mean over only the runs that recovered would be too low
 	}
 	values := m.values(runs)
 	n, mean := len(values), stats.Mean95(values).Mean
 	switch {
-	case n == 0 && m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Faulted) && (runs[0].Measured == nil || runs[0].Recovery() != ""):
+	case n == 0 && m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, func(r *result.Result) bool { return r.RecoveryVerdict() == result.NoBaseline }):
 		return "baseline too short", ""
 	case n == 0, m.Name == UnavailableTime.Name && !slices.ContainsFunc(runs, (*result.Result).HadFailures):
 		return "–", ""
@@ -79,7 +76,7 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 
 // verdictCell formats the state in which some of a number of seeds ended, as in "4 of 5 collapsed".
 func verdictCell(runs []*result.Result, seeds int) string {
-	switch state := runs[0].Recovery(); {
+	switch state := runs[0].RecoveryVerdict(); {
 	case seeds > 1:
 		return fmt.Sprintf("%d of %d %s", len(runs), seeds, state)
 	case state == result.Draining, state == result.StillDegraded:
@@ -150,9 +147,4 @@ func AvailabilityIntervals(runs []*result.Result, metrics ...AvailabilityMetric)
 		cells[i] = strings.TrimSpace(cells[i] + " " + half)
 	}
 	return cells
-}
-
-// LastingLoss describes a loss of throughput that outlasted the faults.
-func LastingLoss(l *result.LastingLoss) string {
-	return "throughput stayed at " + units.Rate(l.After) + "/s, down from " + units.Rate(l.Before) + "/s, because " + l.Cause
 }

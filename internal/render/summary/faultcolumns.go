@@ -47,10 +47,10 @@ func (s *screen) faultColumns(runs []*result.Result, compared bool) []faultColum
 	add(deadlines, metric.Missed, availabilityCells(runtext.MissedShare))
 	add(failures, runtext.UnavailableTime.Title, availabilityCells(runtext.UnavailableTime))
 	// In an open loop, the degraded time is usually the rest of the time to recover.
-	add(some(func(r *result.Result) bool { return r.Recovery() == "" }), runtext.DegradedTime.Title, availabilityCells(runtext.DegradedTime))
+	add(some(func(r *result.Result) bool { return !runset.JudgedByBacklog(r) }), runtext.DegradedTime.Title, availabilityCells(runtext.DegradedTime))
 	add(failures, runtext.LongestFailover.Title, availabilityCells(runtext.LongestFailover))
 	add(true, runtext.TimeToRecover.Title, availabilityCells(runtext.TimeToRecover))
-	add(some(func(r *result.Result) bool { return r.Recovery() == result.Collapsed }), overheadHead, overheadCells)
+	add(some(func(r *result.Result) bool { return r.RecoveryVerdict() == result.Collapsed }), overheadHead, overheadCells)
 	add(!deadlines, "starved", func(v *rank.Variant) (mean, half string) { return starvedColumn.cell(v), "" })
 	return all
 }
@@ -74,7 +74,7 @@ func (s *screen) rateCells(v *rank.Variant) (mean, half string) {
 
 // overheadCells describes the seeds that collapsed.
 func overheadCells(v *rank.Variant) (mean, half string) {
-	if runs := runset.Unrecovered(v.Runs); runs != nil && runs[0].Recovery() == result.Collapsed {
+	if runs := runset.Unrecovered(v.Runs); runs != nil && runs[0].RecoveryVerdict() == result.Collapsed {
 		mean = prose.Unbroken(caveattext.Overhead(runset.MeanBacklog(runs)))
 	}
 	return prose.OrNone(mean), ""

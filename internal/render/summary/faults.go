@@ -61,7 +61,7 @@ func (s *screen) faultSummary() string {
 	if n := len(s.runs.Notes()) - len(runset.LibraryShare(s.Results)) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+s.lastingLosses(shown)+
+	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+
 		s.Sentences(changingLead(faulted))+planned.starvation()+remarks+planned.closingRemarks(failures == ""))
 }
 
@@ -111,34 +111,6 @@ func dropColumn(g *layout.Table, column int) {
 			g.Rows[i] = slices.Delete(row, column, column+1)
 		}
 	}
-}
-
-// lastingLosses describes the first run whose throughput stayed low after its faults ended, with the cause, and
-// counts the other such runs.
-func (s *screen) lastingLosses(confs []rank.Configuration) string {
-	var text string
-	var others uint64
-	for _, conf := range confs {
-		for _, v := range conf.Variants {
-			for _, r := range v.Runs {
-				switch {
-				case !r.Faulted() || r.Availability.LastingLoss == nil:
-				case r.Recovery() != "": // its caveat has the cause
-				case text == "":
-					text = v.Name + ": " + runtext.LastingLoss(r.Availability.LastingLoss)
-				default:
-					others++
-				}
-			}
-		}
-	}
-	switch {
-	case text == "":
-		return ""
-	case others > 0:
-		text += " (and " + units.Quantity(others, "more run", "more runs") + ": see --details)"
-	}
-	return s.Wrap(text)
 }
 
 // breakable puts a space after each comma, so that a line can break between the faults of a plan.

@@ -79,7 +79,7 @@ func recoveries(measured, model *rank.Comparison) layout.Table {
 	for i := range measured.Configurations {
 		conf := &measured.Configurations[i]
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
-			if rivals, prediction := predictionOf(&v, model); rivals != nil && v.Runs[0].Recovery() != "" {
+			if rivals, prediction := predictionOf(&v, model); rivals != nil && v.Runs[0].RecoveryVerdict() != "" {
 				t.Add(nameWithSettings(measured, conf, &prediction), recoveryCell(&v), recoveryCell(&prediction))
 			}
 		}
