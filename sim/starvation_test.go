@@ -71,10 +71,32 @@ func TestIdleClusterMakesNobodyLate(t *testing.T) {
 		"a batch":         reads + "protocol=foundationdb param=read-batch=50ms clients=1" + fast,
 		"a slow oracle":   reads + "protocol=to timestamps=oracle oracle-service=20ms clients=1" + fast,
 		"validation":      reads + "protocol=occ cpu-commit=100ms clients=1",
+		"packet loss":     "protocol=occ loss=0.05 clients=1",
+		"a lost batch":    "protocol=aria loss=0.02 clients=1",
 		"rare writes":     "read=0.99 rmw=0.01 ops=1 protocol=2pl fsync=1s clients=1",
 	} {
 		if r := skewed(t, settings+" think=10ms warmup=0s requests=300"); r.Starvation.Late > 0 {
 			t.Errorf("%s: %d late, with the threshold %+v", name, r.Starvation.Late, r.Starvation.Threshold)
 		}
+	}
+}
+
+func TestRareDelaysDoNotHideStarvation(t *testing.T) {
+	const occ = "protocol=occ replication=quorum warmup=1s requests=3000 "
+	want := skewed(t, occ)
+	for _, rare := range []string{"loss=0.01", "loss=0.05", "fsync=empirical:500us*499,300ms"} {
+		got := skewed(t, occ+rare)
+		threshold := got.Starvation.Threshold
+		if math.Abs(got.Starved-want.Starved) > 0.01 || threshold.AfterNS > want.Starvation.Threshold.AfterNS*11/10 {
+			t.Errorf("%s: %.4f starved with the threshold %+v, want about %.4f", rare, got.Starved, threshold, want.Starved)
+		}
+	}
+	for _, rare := range []string{"loss=0.01", "loss=0.01 loss-recovery=timeout"} {
+		if r := skewed(t, occ+rare+" theta=0"); r.StarvedCount > 0 {
+			t.Errorf("%s: %d starved on uniform keys", rare, r.StarvedCount)
+		}
+	}
+	if old := skewed(t, "protocol=occ loss=0.01 version=0.8.0 requests=100").Starvation.Threshold; old.RareDelayNS != 0 {
+		t.Errorf("a pinned version has the threshold %+v", old)
 	}
 }

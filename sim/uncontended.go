@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/internal/engine/execmode"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -28,12 +30,17 @@ import (
 //   - A design can have delays that the fixed protocol lacks, such as an epoch. It then gets a pilot run of its own,
 //     which contributes only its slowest request. Only this can make the threshold differ between the protocols of one
 //     execution mode.
+//
+// A rare delay, such as a retransmission timeout or a stalled disk, can multiply that threshold, and so hide the victims of
+// conflicts. The pilot runs are then repeated without such delays. That gives the threshold, and the higher one remains
+// as Threshold.RareDelayNS for the requests whose latency a rare delay may explain.
 
 const (
 	pilotProtocol = "2pl"
 	pilotSamples  = 200 // a class has enough samples after this many requests
 	designSamples = 40  // the same for the pilot run of a design, which needs no precise mean
 	idleMargin    = 3
+	minInflation  = 1.25 // rare delays are ignored unless they raise a threshold by this factor
 
 	// These limits are per sample that the pilot run wants.
 	pilotOps = 100 // a class also has enough samples after this many operations
@@ -76,6 +83,33 @@ func pilotSpec(s *spec.Run, zone string) spec.Run {
 		p.ReadPath = byDefault("read-path")
 	}
 	return p
+}
+
+// withoutRareDelays returns s without packet loss and without the long tails of its service times, and whether it had any.
+func withoutRareDelays(s *spec.Run) (usual spec.Run, found bool) {
+	usual, found = s.Clone(), s.Loss > 0
+	usual.Loss = 0
+	for _, d := range []*rng.Dist{&usual.CPUOp, &usual.CPUCommit, &usual.Fsync, &usual.PageIO, &usual.OracleService} {
+		if mean, longTail := trimmedMean(d); longTail {
+			*d, found = rng.Constant(mean), true
+		}
+	}
+	if latency, err := rng.ParseDist(s.Network); err == nil {
+		if mean, longTail := trimmedMean(&latency); longTail {
+			usual.Network, found = mean.String(), true
+		}
+	}
+	return usual, found
+}
+
+// trimmedMean returns the mean of the lowest 95% of d, and whether a pilot run may draw a value that is far above it.
+func trimmedMean(d *rng.Dist) (mean time.Duration, longTail bool) {
+	const percentiles, percent, draws, far = 95, math.MaxUint64 / 100, 100_000, 100
+	for i := range uint64(percentiles) {
+		mean += d.At(i*percent+percent/2) / percentiles
+	}
+	mean = max(mean, 1) // a service time of 0 would remove the device
+	return mean, d.At(math.MaxUint64-math.MaxUint64/draws)/far > mean
 }
 
 // hasOwnDelays reports whether a request of s can wait for a timer or a service that the fixed protocol lacks, whose
@@ -144,23 +178,46 @@ func (c *pilotCache) put(k pilotKey, latencies []idleLatency) {
 
 // measureUncontended sets the uncontended latency and the starvation threshold of each class. The latency is 0 for a
 // class that did not occur in the pilot run.
-func (r *run) measureUncontended() error {
+func (r *run) measureUncontended() (err error) {
+	// The length of the run and its progress checks depend on r.uncontended, which must include every delay.
+	if r.uncontended, r.thresholds, err = r.runPilots(&r.spec); err != nil {
+		return err
+	}
+	r.slowestUncontended = slices.Max(r.uncontended)
+
+	// Under the rule "late", the threshold alone must keep a rare delay from starving a request.
+	usual, found := withoutRareDelays(&r.spec)
+	if !found || r.spec.Get("starvation-rule") == result.RuleLate {
+		return nil
+	}
+	_, lower, err := r.runPilots(&usual)
+	for k, t := range lower {
+		t.RareDelayNS = r.thresholds[k].AfterNS
+		if t.AfterNS > 0 && float64(t.RareDelayNS) > minInflation*float64(t.AfterNS) {
+			r.thresholds[k] = t
+		}
+	}
+	return err
+}
+
+// runPilots returns the mean latency of each class in the first pilot run of s, and its threshold over all of them.
+func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []reports.Threshold, err error) {
 	var idle []idleLatency
-	for i, zone := range pilotZones(&r.spec) {
-		classes, err := r.idleLatencies(pilotSpec(&r.spec, zone), &pilot{samples: pilotSamples})
+	for i, zone := range pilotZones(s) {
+		classes, err := r.idleLatencies(pilotSpec(s, zone), &pilot{samples: pilotSamples})
 		if err != nil {
-			return err
+			return nil, nil, err
 		}
 		if i == 0 {
 			idle = make([]idleLatency, len(classes))
 			for _, c := range classes {
-				r.uncontended = append(r.uncontended, c.mean)
+				means = append(means, c.mean)
 			}
 		}
 		own := classes
-		if hasOwnDelays(&r.spec, classes) && r.spec.StarvationAfter == 0 {
-			if own, err = r.idleLatencies(aloneSpec(&r.spec, zone), &pilot{samples: designSamples, ownDesign: true}); err != nil {
-				return err
+		if hasOwnDelays(s, classes) && s.StarvationAfter == 0 {
+			if own, err = r.idleLatencies(aloneSpec(s, zone), &pilot{samples: designSamples, ownDesign: true}); err != nil {
+				return nil, nil, err
 			}
 		}
 		for k := range idle {
@@ -168,9 +225,7 @@ func (r *run) measureUncontended() error {
 			idle[k].slowest = max(idle[k].slowest, classes[k].slowest, own[k].slowest)
 		}
 	}
-	r.slowestUncontended = slices.Max(r.uncontended)
-	r.thresholds = thresholdsOf(idle, r.spec.StarvationAfter)
-	return nil
+	return means, thresholdsOf(idle, s.StarvationAfter), nil
 }
 
 // idleLatencies returns the latency of each class under s, from a pilot run or from the cache.

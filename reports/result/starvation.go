@@ -10,6 +10,10 @@ import (
 type Threshold struct {
 	UncontendedNS int64 `json:"uncontended_ns"` // the mean latency of the class with a single client; 0 if unknown
 	AfterNS       int64 `json:"after_ns"`       // the threshold; if 0 (unknown), no response time counts as late
+	// RareDelayNS is the latency that packet loss or the long tail of a service time can explain, if that is well above
+	// the threshold. A faster request is late only if its class has aborts and conflicts took most of its time. It is
+	// passed over only if they aborted it at least five times; since version 0.10.
+	RareDelayNS int64 `json:"rare_delay_ns,omitempty"`
 }
 
 // Starvation describes the late and the starved requests of a run or a class. A request is late if it reached the retry limit, or if its

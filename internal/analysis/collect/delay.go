@@ -25,7 +25,7 @@ func (c *Collector) judge(s *slowRequest) delay {
 	switch {
 	case c.cfg.Thresholds == nil && s.attempts > c.cfg.StarvationAttempts:
 		return starved
-	case !c.overThreshold(s.class, s.age):
+	case !c.overThreshold(s):
 		return inTime
 	case c.cfg.Overtaking:
 		return late
@@ -44,7 +44,7 @@ func (c *Collector) judgeEnded(s *slowRequest, givenUp bool) delay {
 		}
 	}
 	abandoned := givenUp && c.overdue(s.class, s.age)
-	if givenUp && !abandoned || d == late && c.order.passedOver(c.waitOf(s)) {
+	if givenUp && !abandoned || d == late && c.passedOver(s) {
 		d = starved
 	}
 	// Without its deadline, the request might have gone on to starve, unless it is known to have waited for its turn.
@@ -69,13 +69,21 @@ func (c *Collector) judgeUnfinished(s *slowRequest, clientDead bool, completed u
 	length := s.arrival.Sub(c.order.began) + s.age
 	old := s.age > length/metric.AgesPerRun && s.arrival >= c.order.outageEnd
 	switch {
-	case neverFinishes, c.order.passedOver(c.waitOf(s)):
+	case neverFinishes, c.passedOver(s):
 		return starved
 	case old && !c.queueMoves(s):
 		return undecided
 	default:
 		return late
 	}
+}
+
+// passedOver reports whether a late request was overtaken. A rare delay can abort an attempt, or hold up the owner of a
+// lock, so a request whose latency it may explain must also have lost conflicts repeatedly.
+func (c *Collector) passedOver(s *slowRequest) bool {
+	const repeatedly = 5
+	w := c.waitOf(s)
+	return c.order.passedOver(w) && (!c.withinRareDelay(s) || w.conflicts >= repeatedly)
 }
 
 // queueMoves reports whether requests were served oldest first while a late one waited.
@@ -115,12 +123,23 @@ func (c *Collector) abortsOf(s *slowRequest) tally.Aborts {
 	return c.aborted.At(s.client, s.request).aborts
 }
 
-func (c *Collector) overThreshold(class txnproto.ClassID, age time.Duration) bool {
-	if c.cfg.Thresholds == nil {
+// withinRareDelay reports whether a rare delay alone can make a request as slow as s; see result.Threshold.
+func (c *Collector) withinRareDelay(s *slowRequest) bool {
+	return c.cfg.Thresholds != nil && int64(s.age) < c.cfg.Thresholds[s.class].RareDelayNS
+}
+
+// mostlyConflicts reports whether conflicts took most of a request's time. Without any aborts, a wait is no evidence of
+// that: even on an idle cluster, a request can wait for a delayed message of the previous transaction or batch.
+func (c *Collector) mostlyConflicts(s *slowRequest) bool {
+	return 2*(s.blocked+s.restarting) > s.age && c.classes[s.class].aborts.Total() > 0
+}
+
+func (c *Collector) overThreshold(s *slowRequest) bool {
+	if c.cfg.Thresholds == nil || c.withinRareDelay(s) && !c.mostlyConflicts(s) {
 		return false
 	}
-	after := time.Duration(c.cfg.Thresholds[class].AfterNS)
-	return after > 0 && age > after
+	after := time.Duration(c.cfg.Thresholds[s.class].AfterNS)
+	return after > 0 && s.age > after
 }
 
 // uncontended returns the uncontended latency of a class. One that was too rare to be measured gets that of the slowest

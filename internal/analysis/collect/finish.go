@@ -174,7 +174,7 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 			delay = starved
 		}
 		c.countStarvation(request, delay, nil)
-		if delay >= late || o.Attempts > 2 && age > now.Sub(c.start)/2 {
+		if delay >= late && !c.withinRareDelay(request) || o.Attempts > 2 && age > now.Sub(c.start)/2 {
 			old++
 		}
 	}

@@ -55,7 +55,7 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 	if d == inTime && one.ByAttempts == 0 {
 		return
 	}
-	if c.overThreshold(s.class, s.age) {
+	if c.overThreshold(s) {
 		one.OverThreshold = 1
 	}
 	if d >= late {

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/upgrade"
 	"interleave/reports/result"
 )
 
@@ -154,7 +155,9 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 			metrics = append(metrics, deadlineMetrics(group)...)
 		}
 	}
-	redefined := slices.ContainsFunc(pairs, func(p pair) bool { return starvedDefinition(p.old) != starvedDefinition(p.new) })
+	redefined := slices.ContainsFunc(pairs, func(p pair) bool {
+		return starvedDefinition(p.old) != starvedDefinition(p.new) || upgrade.ThresholdLowered(p.old, p.new) || upgrade.ThresholdLowered(p.new, p.old)
+	})
 	for _, m := range metrics {
 		starves := func(p pair) bool { return m.requestsIn(p.old).Starved+m.requestsIn(p.new).Starved > 0 }
 		switch starvation := m.id.Name == starvedShare.id.Name; {

@@ -95,6 +95,8 @@ var changes = []change{
 	{release: "0.10", redefined: copyRevisedRecovery, measurements: "the verdicts on recovery"},
 	{release: "0.10", added: copyVerdict},
 	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*"}},
+	{release: "0.10", redefined: copyLoweredThresholds, measurements: "the starvation thresholds"},
+	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*", "best.status", "best.reason"}},
 	{release: "0.10", search: "sensitivity", correctedFields: []string{"questions.caveats*"}},
 	{release: "0.10", added: field(func(r *result.Result) *[]string { return &r.Resources.LatchedSteps })},
 	{release: "0.10", added: field(func(r *result.Result) *int64 { return &r.Resources.LatchWaitNS })},
