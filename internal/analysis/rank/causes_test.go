@@ -28,15 +28,15 @@ func TestMainOverhead(t *testing.T) {
 		want Overhead
 	}{
 		{run("a", 1, spent(7, 6, 6, 0)), Overhead{}},
-		{run("a", 1, spent(20, 0, 0, 0)), Overhead{wire.PartLockWait, 0.2, false}},
-		{run("a", 1, spent(7, 7, 7, 7)), Overhead{wire.PartLockWait, 0.07, false}},
-		{run("a", 1, spent(7, 8, 8, 0)), Overhead{wire.PartBackoff, 0.08, false}},
-		{run("a", 1, spent(0, 8, 50, 25)), Overhead{wire.PartLostAttempts, 0.5, false}},
-		{run("a", 1, spent(1, 8, 50, 25)), Overhead{wire.PartLockWait, 0.26, true}},
-		{run("a", 1, spent(1, 30, 20, 20)), Overhead{wire.PartBackoff, 0.3, false}},
-		{run("a", 1, spent(1, 8, 50, 90)), Overhead{wire.PartLockWait, 0.51, true}},
-		{run("a pipeline=true", 1, spent(1, 8, 50, 50)), Overhead{wire.PartLostAttempts, 0.5, false}},
-		{run("a", 1, spent(1, 8, 50, 50), func(r *result.Result) { r.GivenUp = 1 }), Overhead{wire.PartLostAttempts, 0.5, false}},
+		{run("a", 1, spent(20, 0, 0, 0)), Overhead{Part: wire.PartLockWait, Share: 0.2}},
+		{run("a", 1, spent(7, 7, 7, 7)), Overhead{Part: wire.PartLockWait, Share: 0.14}},
+		{run("a", 1, spent(7, 8, 8, 0)), Overhead{Part: wire.PartBackoff, Share: 0.08}},
+		{run("a", 1, spent(0, 8, 50, 24)), Overhead{Part: wire.PartLostAttempts, Share: 0.26}},
+		{run("a", 1, spent(1, 8, 50, 25)), Overhead{Part: wire.PartLockWait, Share: 0.26}},
+		{run("a", 1, spent(1, 30, 20, 20)), Overhead{Part: wire.PartBackoff, Share: 0.3}},
+		{run("a", 1, spent(1, 8, 50, 90)), Overhead{Part: wire.PartLockWait, Share: 0.51}},
+		{run("a pipeline=true", 1, spent(1, 8, 50, 50)), Overhead{Part: wire.PartLostAttempts, Share: 0.5}},
+		{run("a", 1, spent(1, 8, 50, 50), func(r *result.Result) { r.GivenUp = 1 }), Overhead{Part: wire.PartLostAttempts, Share: 0.5}},
 	} {
 		got := variant(ByThroughput, c.run).MainOverhead()
 		if got.Share = math.Round(1000*got.Share) / 1000; got != c.want {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -13,27 +14,26 @@ import (
 type Overhead struct {
 	Part  wire.Part // PartLockWait, PartBackoff, PartLostAttempts, or PartAdmission if a policy defers requests
 	Share float64   // its share of the latency of committed requests
-	// AllWaits says that the lock waits include those of aborted attempts.
-	AllWaits bool
 }
 
 // MainOverhead returns the largest cost of conflicts. Its share is 0 if conflicts are negligible.
+//
+// Deadlock victims and attempts that time out are blocked for most of their time. That time counts as lock wait here,
+// whereas result.Breakdown has it under aborted attempts.
 func (v *Variant) MainOverhead() Overhead {
 	share := func(p wire.Part) float64 {
 		return v.Mean(func(r *result.Result) float64 { return r.Breakdown.Share(p) })
 	}
 	wait, backoff, aborted := share(wire.PartLockWait), share(wire.PartBackoff), share(wire.PartLostAttempts)
 	abortedWait := v.Mean(abortedWaitShare)
+	wait, aborted = wait+abortedWait, aborted-abortedWait
 	switch deferred := v.Mean(deferredShare); {
-	case deferred >= max(runset.Contended, wait+abortedWait, backoff, aborted):
+	case deferred >= max(runset.Contended, wait, backoff, aborted):
 		return Overhead{Part: wire.PartAdmission, Share: deferred}
 	case wait+backoff+aborted < runset.Contended:
 		return Overhead{}
 	case wait >= max(backoff, aborted):
 		return Overhead{Part: wire.PartLockWait, Share: wait}
-	case wait+abortedWait > max(backoff, aborted-abortedWait):
-		// Deadlock victims and timeouts spend most of an aborted attempt blocked.
-		return Overhead{Part: wire.PartLockWait, Share: wait + abortedWait, AllWaits: true}
 	case backoff >= aborted:
 		return Overhead{Part: wire.PartBackoff, Share: backoff}
 	default:
@@ -51,13 +51,16 @@ func deferredShare(r *result.Result) float64 {
 }
 
 // abortedWaitShare estimates the share of latency that aborted attempts spent blocked, from the
-// window's total lock wait time. It is 0 where that total is not comparable with the latency of
-// committed requests: pipelined waits overlap, and abandoned requests have no latency.
+// window's total lock wait time. It is 0 with pipelining, where waits overlap.
 func abortedWaitShare(r *result.Result) float64 {
 	b := &r.Breakdown
-	if b[wire.PartLostAttempts] == 0 || r.GivenUp > 0 || r.Settings().Pipeline {
+	if b[wire.PartLostAttempts] == 0 || r.Settings().Pipeline {
 		return 0
 	}
 	blocked := float64(r.LockWaitNS-int64(b[wire.PartLockWait])) / float64(b[wire.PartLostAttempts])
+	if r.GivenUp > 0 {
+		// The breakdown covers only the aborted attempts of requests that went on to commit.
+		blocked = float64(blocked * min(1, (r.Attempts.Mean-1)*stats.Ratio(r.Committed, r.AbortedAttempts)))
+	}
 	return min(max(blocked, 0), 1) * b.Share(wire.PartLostAttempts)
 }

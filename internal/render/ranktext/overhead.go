@@ -15,8 +15,6 @@ func OverheadCell(v *rank.Variant, style layout.Styler) string {
 	switch {
 	case o.Share == 0:
 		return ""
-	case o.AllWaits:
-		return style.Wait("all lock waits " + units.Share(o.Share))
 	case o.Part == wire.PartLockWait, o.Part == wire.PartAdmission:
 		return style.Wait(text)
 	default:
