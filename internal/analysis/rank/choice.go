@@ -15,14 +15,22 @@ type Choice struct {
 	optima   []Optimum
 }
 
-// Choice returns nil if only conditions are swept.
+// Choice returns nil if only conditions are swept. All calls return the same value, which the caller must not change.
 func (c *Comparison) Choice() *Choice {
-	optima := c.Optima()
+	if c.choiceOf != c {
+		c.choice, c.choiceOf = c.withParamsSwept().choose(), c
+	}
+	return c.choice
+}
+
+func (c *Comparison) choose() *Choice {
+	sweeps := c.allSweeps(c.Choosable)
+	optima := optimaOf(sweeps)
 	if optima == nil {
 		return nil
 	}
-	c = c.withParamsSwept()
-	out := &Choice{Comparison: &Comparison{Set: c.Set, By: c.By, chosen: true}, OfValues: len(c.Rows()) == 1, optima: optima}
+	out := &Choice{Comparison: &Comparison{Set: c.Set, By: c.By}, OfValues: len(c.Rows()) == 1, optima: optima}
+	out.choiceOf = out.Comparison // nothing is left to choose
 	for _, value := range c.Configurations[0].Values {
 		if d := value.Dimension(); c.Choosable(d) {
 			out.Chosen = append(out.Chosen, d)
@@ -35,7 +43,7 @@ func (c *Comparison) Choice() *Choice {
 			out.Configurations = append(out.Configurations, Configuration{Values: conditions})
 		}
 	}
-	for _, s := range c.allSweeps(c.Choosable) {
+	for _, s := range sweeps {
 		conf := out.under(s.Values)
 		if out.OfValues {
 			conf.Variants = s.Variants

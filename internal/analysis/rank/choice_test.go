@@ -45,3 +45,10 @@ func TestFocus(t *testing.T) {
 	}
 	want(t, "1 0 1", focus(), focus(unsteady), focus(unsteady, faulted))
 }
+
+func TestChoiceIsComputedOncePerComparison(t *testing.T) {
+	c := compare(run("a mpl=2", 50), run("a mpl=4", 10))
+	first := c.Choice()
+	want(t, "true true", c.Choice() == first, first.Optima() == nil)
+	want(t, "mpl 4 mpl 2", c.Under(ByP99).Optima()[0].Top.Name, c.Optima()[0].Top.Name)
+}

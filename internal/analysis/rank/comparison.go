@@ -11,7 +11,7 @@ import (
 )
 
 // Comparison arranges runs by configuration and variant, and ranks the variants of each configuration. The
-// embedded Set holds only the finished runs or, if no run finished, all runs.
+// embedded Set holds only the finished runs or, if no run finished, all runs. It is not safe for concurrent use.
 type Comparison struct {
 	*runset.Set
 	Interrupted []*result.Result      // the interrupted runs, which have no values to compare
@@ -23,7 +23,11 @@ type Comparison struct {
 
 	By     By
 	Bounds Bounds
-	chosen bool // it is that of a Choice, and so has no optima of its own
+
+	// choice caches the result of Choice if choiceOf points to this comparison. A copy, which may get another metric or
+	// other configurations, therefore computes its own.
+	choice   *Choice
+	choiceOf *Comparison
 }
 
 // designSettings lists the settings that belong to the design being compared, rather than to the conditions of

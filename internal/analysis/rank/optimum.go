@@ -110,13 +110,16 @@ func (c *Comparison) withParamsSwept() *Comparison {
 }
 
 // Optima returns the optimum of each row under each set of conditions. It returns nil if only conditions are swept.
-func (c *Comparison) Optima() (all []Optimum) {
-	if c.chosen {
-		return nil
+func (c *Comparison) Optima() []Optimum {
+	if choice := c.Choice(); choice != nil {
+		return choice.optima
 	}
-	c = c.withParamsSwept()
-	for _, s := range c.Sweeps(c.Choosable) {
-		if s.Row.UpperBound() {
+	return nil
+}
+
+func optimaOf(sweeps []Sweep) (all []Optimum) {
+	for _, s := range sweeps {
+		if len(s.Variants) < 2 || s.Row.UpperBound() {
 			continue
 		}
 		contenders := s.Contenders()
