@@ -97,3 +97,18 @@ func Signed(x float64, magnitude string) string {
 		return magnitude
 	}
 }
+
+// Factor formats the ratio of a larger value to a smaller one: "4%", "1.5×" or "12×".
+func Factor(x float64) string {
+	switch {
+	case x < 1.1:
+		return strconv.FormatFloat(100*(x-1), 'f', 0, 64) + "%"
+	case x < 9.95:
+		return strconv.FormatFloat(x, 'f', 1, 64) + "×"
+	default:
+		return Count(uint64(math.Round(x))) + "×"
+	}
+}
+
+// Visible reports whether a share is large enough to be formatted with digits of its own, and not as "<0.1%".
+func Visible(x float64) bool { return math.Abs(x) >= 0.001 }

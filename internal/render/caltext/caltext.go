@@ -179,8 +179,7 @@ func factorText(x float64) string {
 
 // ErrorText formats a value of Row.Error with its sign.
 func ErrorText(m metric.Metric, e float64) string {
-	const smallestShown = 0.001
-	if math.Abs(e) < smallestShown {
+	if !units.Visible(e) {
 		return magnitude(m, e)
 	}
 	return units.Signed(e, magnitude(m, e))

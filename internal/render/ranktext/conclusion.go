@@ -2,7 +2,6 @@ package ranktext
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -222,7 +221,6 @@ func largestMarginText(l rank.Lead) string {
 
 // marginText formats the largest margin of a lead over the runner-up, or returns "" if it has none.
 func marginText(l rank.Lead) string {
-	const smallFactor, largeFactor = 1.1, 9.95
 	switch m, ok := l.Margin(); {
 	case !ok:
 		return ""
@@ -230,12 +228,8 @@ func marginText(l rank.Lead) string {
 		return prose.Unbroken(units.Points(m.Difference))
 	case m.Factor == 0:
 		return ""
-	case m.Factor < smallFactor:
-		return strconv.FormatFloat(100*(m.Factor-1), 'f', 0, 64) + "%"
-	case m.Factor < largeFactor:
-		return strconv.FormatFloat(m.Factor, 'f', 1, 64) + "×"
 	default:
-		return units.Count(uint64(math.Round(m.Factor))) + "×"
+		return units.Factor(m.Factor)
 	}
 }
 
