@@ -28,6 +28,9 @@ func (s Standing) Caveats(family int) caveat.List {
 	}
 	alpha := Alpha / float64(family)
 	all := slices.Concat(caveatsAmong(s.InRankOrder()), hiddenGroups(examined, s.Contenders(), alpha), tradeOffs(s.Leaders, s.Others, alpha))
+	for i := range examined {
+		all = append(all, examined[i].LongerWaits(s.Contenders()...)...)
+	}
 	for i := range s.Leaders {
 		all = append(all, caveat.OfLead(s.Leaders[i].side(), sidesOf(s.Others), sidesOf(s.Contenders()))...)
 		all = append(all, caveat.OfPolicies(s.Leaders[i].side(), sidesOf(s.Others))...)
@@ -115,6 +118,7 @@ func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
 		if m.Class != metric.All || !m.PerClass {
 			return nil
 		}
+		each := alpha / float64(len(groups)*len(examined)*len(rivals))
 		for _, group := range groups {
 			own := v.ofGroup(group)
 			for _, o := range rivals {
@@ -123,10 +127,51 @@ func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
 				if behind := o.Value.Mean / v.Value.Mean; m.Unit == metric.Rate && behind > 1 {
 					explained = behind * min(behind, clearLead)
 				}
-				if other.beatsInGroup(own, explained, alpha/float64(len(groups)*len(examined)*len(rivals))) {
+				if other.beatsInGroup(own, explained, each) {
 					all = append(all, own.behind(other, caveat.HiddenGroup, m))
+				} else {
+					all = append(all, v.hiddenStarvation(&o, group, each)...)
 				}
 			}
+		}
+	}
+	return all
+}
+
+// fewestRequests is the size from which the latencies of a group can be compared without a confidence interval.
+const fewestRequests = 100
+
+// hiddenStarvation returns a caveat if v does not lose to o, but starves far more of a rare group. A dozen requests say
+// little about a percentile, but can show a large difference between two shares.
+func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) caveat.List {
+	const materialShare, fewestVictims = 0.05, 5
+	own, other := NewVariant(v.PlainName, ByStarved.OfClass(group), v.Runs), NewVariant(o.PlainName, ByStarved.OfClass(group), o.Runs)
+	p, q := own.Value.Mean, other.Value.Mean
+	if p < max(clearLead*q, q+materialShare) || !own.Ranked() || !other.Ranked() {
+		return nil
+	}
+	x, y := own.requests(), other.requests()
+	rare := min(x, y) < fewestRequests || !own.ofGroup(metric.All).Differs(other.ofGroup(metric.All))
+	significant := p*x >= fewestVictims && y > 0 && stats.StudentAbove((p-q)/stats.DifferenceError(p, x, q, y), int(x+y)-2) < alpha
+	if !rare || !significant || o.Beats(v) || v.Unlike(o) || runset.MixedRules(slices.Concat(v.Runs, o.Runs)) {
+		return nil
+	}
+	return caveat.List{own.behind(other, caveat.HiddenGroup, ByStarved.Metric())}
+}
+
+// requests returns the size, over all seeds, of the group by which v is ranked.
+func (v *Variant) requests() (n float64) {
+	for _, r := range v.Runs {
+		n += float64(r.MeasuredClass(v.By.Metric().Class).Requests())
+	}
+	return n
+}
+
+// LongerWaits returns a trade-off for each rival that has more victims than v by their metric, but much shorter waits.
+func (v *Variant) LongerWaits(rivals ...Variant) (all caveat.List) {
+	for _, o := range rivals {
+		if v.Value.Mean < o.Value.Mean && v.Differs(&o) && v.Ranked() && o.Ranked() {
+			all = append(all, caveat.OfVictims(v.By.Metric(), v.side(), o.side())...)
 		}
 	}
 	return all
@@ -179,7 +224,7 @@ func (v Variant) ofGroup(group string) *Variant {
 // confidence interval within a run, and few seeds have little power at a corrected error rate. So a lead also counts if it
 // is far beyond the sampling error of the requests and, unless it is in throughput, exceeds clearLead on every seed.
 func (v *Variant) beatsInGroup(o *Variant, explained, alpha float64) bool {
-	const material, fewestRequests, deviations = 1.1, 100, 3
+	const material, deviations = 1.1, 3
 	ahead := func(x, y, factor float64) bool { return v.By.Sign()*(x-y) > 0 && max(x, y) > factor*min(x, y) }
 	if !v.Ranked() || !o.Ranked() || !v.Differs(o) || !ahead(v.Value.Mean, o.Value.Mean, material*explained) || v.Unlike(o) {
 		return false
@@ -188,8 +233,7 @@ func (v *Variant) beatsInGroup(o *Variant, explained, alpha float64) bool {
 		return true
 	}
 	m := v.By.Metric()
-	requests := func(r *result.Result) float64 { return float64(r.MeasuredClass(m.Class).Requests()) }
-	x, y := v.Mean(requests)*float64(len(v.Runs)), o.Mean(requests)*float64(len(o.Runs))
+	x, y := v.requests(), o.requests()
 	if m.Unit == metric.Rate {
 		const overdispersion = 2 // of commits under contention, relative to the deviation of a Poisson count
 		noise := math.Sqrt(v.Value.Mean*v.Value.Mean/max(x, 1) + o.Value.Mean*o.Value.Mean/max(y, 1))

@@ -107,3 +107,31 @@ func TestOutagesOfOneSeedAreNotComparable(t *testing.T) {
 	want(t, "false", warned(run("a", 100), run("b", 100)))
 	want(t, "false", warned(append(seeds("a", 1, []float64{1, 2}, faulted), seeds("b", 1, []float64{1, 2}, faulted)...)...))
 }
+
+func TestARareClassThatStarvesIsNotHidden(t *testing.T) {
+	long := func(starved, requests uint64) option {
+		return func(r *result.Result) {
+			r.Committed = 500 * requests
+			r.Classes = []result.Class{{Name: "short", Committed: 499 * requests}, {Name: "long", Committed: requests, Starved: starved}}
+		}
+	}
+	hidden := func(by By, own, rival option) bool {
+		return standing(by, run("a", 22, own), run("b", 62, rival)).Caveats(1).Has(caveat.HiddenGroup)
+	}
+	want(t, "true true", hidden(ByP99, long(160, 382), long(0, 17)), hidden(ByThroughput, long(0, 17), long(160, 382)))
+	want(t, "false", hidden(ByThroughput, long(160, 382), long(0, 17)))                                          // it loses anyway
+	want(t, "false false", hidden(ByP99, long(160, 382), long(3, 17)), hidden(ByP99, long(2, 10), long(4, 400))) // chance
+}
+
+func TestFewerVictimsThatWaitLongerAreATradeOff(t *testing.T) {
+	victims := func(n, wait int64) option {
+		return func(r *result.Result) {
+			r.Starved, r.StarvedCount = float64(n)/1000, uint64(n)
+			r.Starvation = &result.Starvation{RestartsNS: n * wait, SlowestNS: wait}
+		}
+	}
+	tradeOff := func(by By, wait int64) bool {
+		return standing(by, run("a", 10, victims(18, wait)), run("b", 20, victims(65, 100))).Caveats(1).Has(caveat.TradeOff)
+	}
+	want(t, "true false false", tradeOff(ByStarved, 500), tradeOff(ByStarved, 150), tradeOff(ByP99, 500))
+}

@@ -40,6 +40,6 @@ func (v *Variant) Versus(o *Variant, alpha float64) Pair {
 		return p
 	}
 	p.Winner = first
-	p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both[:1], both, alpha), tradeOffs(both[:1], both[1:], alpha))
+	p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both[:1], both, alpha), tradeOffs(both[:1], both[1:], alpha), first.LongerWaits(*second))
 	return p
 }

@@ -27,6 +27,7 @@ const (
 	LoadsDiffer                         // not tested: the metric depends on the load, and a search chose another one
 	NotComparable                       // the sides differ in their work or their guarantees, or the new one is unstable
 	GroupLoses                          // the total is significantly better, but a class or a zone is worse
+	TradeOff                            // significantly fewer requests starve, but they wait much longer
 )
 
 // A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if

@@ -88,6 +88,12 @@ func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
 			c.Assessment, c.tolerated = NotComparable, false
 		case c.Assessment == Improvement && r.where(c.hides) != nil:
 			c.Assessment = GroupLoses
+		case c.Assessment == Improvement:
+			old, new := caveatSides(c.pairs)
+			if costs := caveat.OfVictims(c.id, new, old); costs != nil {
+				c.Assessment = TradeOff
+				r.Caveats = append(r.Caveats, costs...)
+			}
 		}
 	}
 	return failures

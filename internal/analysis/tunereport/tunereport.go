@@ -83,6 +83,7 @@ type Reason string
 const (
 	Tie       Reason = "tie"        // the difference is negligible
 	OtherWork Reason = "other-work" // the two sides did not do the same work
+	TradeOff  Reason = "trade-off"  // fewer requests starve, but they wait much longer
 	Untested  Reason = "untested"   // the runs are too short, or have no confidence interval
 )
 

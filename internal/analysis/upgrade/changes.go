@@ -94,7 +94,6 @@ var changes = []change{
 	{release: "0.10", convert: deriveVerdict},
 	{release: "0.10", redefined: copyRevisedRecovery, measurements: "the verdicts on recovery"},
 	{release: "0.10", added: copyVerdict},
-	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*"}},
 	{release: "0.10", redefined: copyLoweredThresholds, measurements: "the starvation thresholds"},
 	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*", "best.status", "best.reason"}},
 	{release: "0.10", search: "sensitivity", correctedFields: []string{"questions.caveats*"}},

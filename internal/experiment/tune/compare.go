@@ -43,6 +43,7 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 	pair := tuned.Versus(base, alpha)
 	measured, changed := o.Default.Rejected == "" && o.Winner.Rejected == "", b.Tuned.Settings != ""
 	_, otherWork := tuned.OtherWork(base)
+	gains := measured && pair.Winner == tuned
 	if measured && changed {
 		b.Change = new(stats.Interval(pair.Difference))
 	} else if measured {
@@ -59,14 +60,25 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 		b.Status = tunereport.Unchanged
 	case measured && otherWork: // which may also be how it meets a constraint
 		b.Status, b.Reason = tunereport.NotSignificant, tunereport.OtherWork
-	case measured && pair.Winner == tuned:
+	case gains && tuned.LongerWaits(*base) == nil:
 		b.Status = tunereport.Improved
 	case b.Default.ClearlyRejected() || clearlyMisses(&b.Default):
 		b.Status = tunereport.Feasible
+	case gains:
+		b.Status, b.Reason = tunereport.NotSignificant, tunereport.TradeOff
 	default:
 		b.Status, b.Reason = tunereport.NotSignificant, reasons[pair.Outcome]
 	}
 	return pair.Caveats
+}
+
+// longerWaits returns the trade-offs by which the winner lowers a constrained metric.
+func (s *tuning) longerWaits(g *goal) (all caveat.List) {
+	for _, k := range g.constraints[:g.given] {
+		m := g.metrics[k.Metric]
+		all = append(all, s.variant(s.outcome.Winner.Point, m).LongerWaits(*s.variant(s.outcome.Default.Point, m))...)
+	}
+	return all
 }
 
 // worsened names the metrics other than the objective in which the default beats the winner.

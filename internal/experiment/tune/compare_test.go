@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/tunereport"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -108,6 +109,28 @@ func TestTransientIsInfeasibleIfEverySeedMisses(t *testing.T) {
 		})
 		if got := report.Best[0].Status; got != want {
 			t.Errorf("%s: %s, want %s", constraint, got, want)
+		}
+	}
+}
+
+func TestFewerVictimsThatWaitLongerAreNoGain(t *testing.T) {
+	for want, o := range map[tunereport.Status]Options{
+		tunereport.NotSignificant: {Minimize: "starved"},
+		tunereport.Feasible:       {Minimize: "p99", SubjectTo: []string{"starved < 3%"}},
+	} {
+		o.Vary, o.Budget = []string{"mpl=4"}, 40
+		report, _ := tuned(t, "--protocol occ", o, func(r *spec.Run, out *reports.Result) {
+			victims, wait := int64(65), int64(2e9)
+			if r.MPL > 0 {
+				victims, wait = 18, 11e9
+			}
+			out.StarvedCount, out.Starved = uint64(victims), float64(victims)/1000
+			out.Latency.P99NS = 100e6
+			out.Starvation = &result.Starvation{RestartsNS: victims * wait, SlowestNS: wait}
+		})
+		b := readBack(t, report).Best[0]
+		if b.Status != want || (b.Reason == tunereport.TradeOff) != (want == tunereport.NotSignificant) || !report.Caveats.Has(caveat.TradeOff) {
+			t.Errorf("got %s (%s) with %v, want %s with a trade-off", b.Status, b.Reason, report.Caveats, want)
 		}
 	}
 }

@@ -37,6 +37,7 @@ func (p *Plan) report() *tunereport.Report {
 		failed += len(s.failures)
 		b := s.report(g, alpha)
 		r.AddCaveats(s.scenario, s.assess(&b, g.metrics[0], alpha))
+		r.AddCaveats(s.scenario, s.longerWaits(g))
 		b.Worsened = s.worsened(g)
 		unproven := s.unproven(g.metrics[0])
 		if unproven != nil {

@@ -64,7 +64,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 		}
 		return wording.Sprintf("the outages of %s can double by chance, so do not compare them; use %v", side, seeds)
 	case caveat.HiddenGroup, caveat.TradeOff:
-		return "the " + m.Label + " of " + group(c) + " is " + m.Format(c.Value) + " under " + side + ", but " + m.Format(c.RivalValue) + " under " + rival
+		return "the " + m.Label + enclosed(" of ", group(c), "") + " is " + m.Format(c.Value) + " under " + side + ", but " + m.Format(c.RivalValue) + " under " + rival
 	case caveat.TooShort:
 		return "the runs of " + side + " cannot show whether it is stable"
 	case caveat.Unsteady:

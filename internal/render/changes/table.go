@@ -23,6 +23,7 @@ var assessments = map[regress.Assessment]string{
 	regress.LoadsDiffer:       "loads differ",
 	regress.NotComparable:     "not comparable",
 	regress.GroupLoses:        "a group loses",
+	regress.TradeOff:          "trade-off",
 }
 
 // changeTable has a line with the name of each changed configuration, and a row for each of its metrics.

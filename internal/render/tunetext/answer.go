@@ -118,6 +118,8 @@ func (w writer) verdict() string {
 		return "Tuning improves the " + objective + w.largestGain() + improved
 	case feasible != "":
 		return "Tuning finds acceptable settings" + feasible
+	case slices.ContainsFunc(w.Best, func(b tunereport.Best) bool { return b.Reason == tunereport.TradeOff }):
+		return "Tuning lowers the " + objective + ", but the remaining victims wait much longer"
 	case having(tunereport.NotSignificant, tunereport.Unchanged) == "":
 		return "Tuning found no acceptable settings"
 	default:

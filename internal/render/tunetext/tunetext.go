@@ -107,6 +107,7 @@ var reasonTexts = map[tunereport.Reason]string{
 	tunereport.Tie:       "negligible",
 	tunereport.OtherWork: "not comparable",
 	tunereport.Untested:  "not tested",
+	tunereport.TradeOff:  "trade-off",
 }
 
 // Value formats the metric's value in a configuration, or says why it has none.
