@@ -187,3 +187,22 @@ func TestLateBurstKeepsTheTimeToRecover(t *testing.T) {
 		t.Errorf("%+v, want a recovery in 22.4 s", a.Backlog)
 	}
 }
+
+// Hundreds of thinking clients hide a loss from the test on throughput, but not from that on their backlog.
+func TestCongestedClosedLoopReportsItsLoss(t *testing.T) {
+	for _, c := range []struct {
+		settings string
+		want     result.Recovery
+	}{
+		{"check=false protocol=2pl distribution=uniform keys=2000 cpus=1 cpu-op=400us " +
+			"clients=337 think=exp:1s seed=766 mpl=16 fault=crash:leader0@4s+100ms duration=12s", result.Recovered},
+		{"check=false protocol=occ distribution=uniform cpus=1 cpu-op=500us clients=603 " +
+			"think=exp:2s seed=782 fault=crash:leader0@4s+400ms duration=36s", result.StillDegraded},
+	} {
+		r := runWith(t, strings.Fields("replication=raft "+c.settings)...)
+		if r.RecoveryVerdict() != c.want {
+			t.Errorf("%s: %+v, want %s", c.settings, r.Availability, c.want)
+		}
+		mustSummarize(t, r, "because leaders did not move back")
+	}
+}

@@ -15,7 +15,7 @@ import (
 
 var (
 	overloadDraw  = flag.Uint64("overload-draw", 2, "the seed of the cases of TestVerdictsAgreeWithLongerRuns")
-	closedDraw    = flag.Uint64("closed-draw", 3, "the seed of the cases of TestClosedLoopVerdictsAgreeWithLongerRuns")
+	closedDraw    = flag.Uint64("closed-draw", 4, "the seed of the cases of TestClosedLoopVerdictsAgreeWithLongerRuns")
 	overloadCases = flag.Int("overload-cases", 10, "the number of cases in each")
 )
 
@@ -46,15 +46,15 @@ func drawOverload(t *testing.T, r *rand.Rand) string {
 		"fault=" + fault + "@4s+" + oneOf(r, "100ms", "400ms", "1s")
 }
 
-// drawClosedLoop returns a random closed loop with think time and a fault, and the load that it offers if requests take no time.
-func drawClosedLoop(t *testing.T, r *rand.Rand) (settings string, offered float64) {
+// drawClosedLoop returns a random closed loop with think time and a fault.
+func drawClosedLoop(t *testing.T, r *rand.Rand) string {
 	system, fault, rate := drawSystem(t, r)
 	if strings.HasPrefix(fault, "surge") { // only an open loop can have one
 		fault = "pause:n1"
 	}
 	think := float64(1 + r.IntN(2))
 	return system + fmt.Sprintf("clients=%.0f think=exp:%vs seed=%d ", rate*think, think, 1+r.IntN(1000)) +
-		oneOf(r, "", "", "", "mpl=16", "deadline=300ms") + "fault=" + fault + "@4s+" + oneOf(r, "100ms", "400ms", "1s"), rate
+		oneOf(r, "", "", "", "mpl=16", "deadline=300ms") + "fault=" + fault + "@4s+" + oneOf(r, "100ms", "400ms", "1s")
 }
 
 // fate reads the end of a long run from its time series, which the rule under test does not use. The run has failed if,
@@ -97,26 +97,33 @@ func TestVerdictsAgreeWithLongerRuns(t *testing.T) {
 	t.Log(counts)
 }
 
-// A closed loop has failed if, in the last third of the long run, it commits under 85% of the offered load. The bound is
-// lower than for an open loop, because normal response times also slow down the clients. The evidence in the manual has 30 cases.
+func meanCount(counts []uint64) (mean float64) {
+	for _, n := range counts {
+		mean += float64(n) / float64(len(counts))
+	}
+	return mean
+}
+
+// A closed loop has failed if the last third of the long run has under 90% of the throughput before the fault. The offered
+// load is no reference, because an admission limit may never have served it. The evidence in the manual has 30 cases.
 func TestClosedLoopVerdictsAgreeWithLongerRuns(t *testing.T) {
 	r := rand.New(rand.NewPCG(*closedDraw, 0))
 	counts := map[string]int{}
 	for range *overloadCases {
-		settings, offered := drawClosedLoop(t, r)
+		settings := drawClosedLoop(t, r) + "warmup=1s "
 		short := runOne(t, specOf(t, strings.Fields(settings+"duration=12s")...)[0])
 		long := runOne(t, specOf(t, strings.Fields(settings+"duration=36s")...)[0])
-		lastThird := long.OverTime.Commits[len(long.OverTime.Commits)*2/3:]
-		var committed uint64
-		for _, n := range lastThird {
-			committed += n
+		commits := long.OverTime.Commits
+		share := meanCount(commits[len(commits)*2/3:]) / meanCount(commits[:(4e9-long.WarmupNS)/long.OverTime.StepNS])
+		fails := long.Verdict.NoProgress() || share < 0.9
+		verdict := short.RecoveryVerdict()
+		if verdict == result.Recovered && short.Availability.LastingLoss != nil { // its caveat states the loss
+			verdict += " in part"
 		}
-		share := float64(committed) / (offered * float64(len(lastThird)) * float64(long.OverTime.StepNS) / 1e9)
-		fails := long.Verdict.NoProgress() || share < 0.85
-		outcome := fmt.Sprintf("%s, and then fails: %t", short.RecoveryVerdict(), fails)
+		outcome := fmt.Sprintf("%s, and then fails: %t", verdict, fails)
 		counts[outcome]++
-		t.Logf("%s (%.2f of the load, %s, %s): %s", outcome, share, long.RecoveryVerdict(), long.Verdict, settings)
-		if short.RecoveryVerdict() == result.Recovered && fails {
+		t.Logf("%s (%.2f of the throughput, %s, %s): %s", outcome, share, long.RecoveryVerdict(), long.Verdict, settings)
+		if verdict == result.Recovered && fails {
 			t.Errorf("a lasting loss is called a recovery; the commits are %v", long.OverTime.Commits)
 		}
 	}

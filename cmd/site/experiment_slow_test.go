@@ -290,6 +290,6 @@ func TestOverloadPreset(t *testing.T) {
 	p := native.open(t, "command=run&protocol=2pl&distribution=uniform&replication=none&requests=50")
 	p.Wait(experimentDone)
 	p.Click(".presets button:last-child")
-	p.Wait(experimentDone + " && " + shows(".experiment main", "no recovery") + " && " + shows(".results", "Backlog"))
+	p.Wait(experimentDone + " && " + shows(".experiment main", "collapses") + " && " + shows(".results", "Backlog"))
 	audit(t, p)
 }

@@ -26,7 +26,7 @@ type Availability struct {
 	MinOutageNS int64 `json:"min_outage_ns"`
 
 	// DegradedNS is the time, outside outages, in which throughput was below 70% of the baseline by more than the run's
-	// noise. It is set since version 0.4, unless the baseline is 0 or a closed loop has collapsed.
+	// noise. It is set since version 0.4, unless the baseline is 0 or a closed loop ends congested.
 	DegradedNS *int64 `json:"degraded_ns,omitempty"`
 	// RecoveryNS is the time to recover, and 0 if there was neither an outage nor degraded time. It is null if
 	// throughput did not recover, or if the baseline is 0.

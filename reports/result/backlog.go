@@ -1,5 +1,7 @@
 package result
 
+import "strings"
+
 // Recovery is the state in which a run ended after its faults.
 type Recovery string
 
@@ -59,6 +61,11 @@ func (r *Result) RecoveryVerdict() Recovery {
 		return ""
 	case a.storedVerdict() != "":
 		return a.storedVerdict()
+	// Version 0.9 stored these two verdicts on a closed loop only as text.
+	case a.LastingLoss != nil && strings.HasPrefix(a.LastingLoss.Cause, "the system collapsed"):
+		return Collapsed
+	case a.LastingLoss != nil && strings.HasPrefix(a.LastingLoss.Cause, "the system thrashes"):
+		return Overloaded
 	case a.RecoveryNS != nil:
 		return Recovered
 	case r.Degraded():

@@ -1,6 +1,9 @@
 package backlog
 
-import "interleave/reports/result"
+import (
+	"interleave/internal/check/audit"
+	"interleave/reports/result"
+)
 
 // closedLoop stores the measurements of a closed loop in a, and returns its ending.
 func (r *Recorder) closedLoop(a *result.Availability, o Observations) ending {
@@ -19,11 +22,18 @@ func (r *Recorder) closedLoop(a *result.Availability, o Observations) ending {
 		return ending{state: fallingBehind, faultLasts: lasts, spontaneous: b.Spontaneous}
 	}
 
-	displaced := o.Displaced && drops.LastingLoss && !thrashes(before, final)
-	if displaced {
+	// The test on drops discounts the first requests of every client, and so misses losses if there are many clients.
+	after := final.perSecond(final.served)
+	congestedBelow := func(share float64) bool { return congested && after < float64(share*drops.Baseline) }
+	switch {
+	case !o.Displaced, thrashes(before, final):
+	case drops.LastingLoss:
 		a.LastingLoss = &result.LastingLoss{Before: drops.Baseline, After: drops.Final}
+	case congestedBelow(audit.LastingShare) && !o.Impaired:
+		a.LastingLoss = &result.LastingLoss{Before: drops.Baseline, After: after}
 	}
-	if congested && !drops.Conclusive { // the loss is certain, although its length is not
+	displaced, endsInDrop := a.LastingLoss != nil, drops.Conclusive && !drops.Recovered
+	if congestedBelow(audit.RecoveredShare) && !endsInDrop { // the loss is certain, although its length is not
 		a.Baseline = drops.Baseline
 		return ending{state: worse, displaced: displaced, faultLasts: lasts}
 	}

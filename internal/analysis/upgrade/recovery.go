@@ -2,13 +2,12 @@ package upgrade
 
 import (
 	"reflect"
-	"strings"
 	"time"
 
 	"interleave/reports/result"
 )
 
-// deriveVerdict sets the verdict on recovery and its reason. Release 0.9 stored the collapse of a closed loop only as text.
+// deriveVerdict sets the verdict on recovery and its reason.
 func deriveVerdict(r *result.Result) {
 	if !r.Faulted() || r.Availability.Verdict != "" {
 		return
@@ -16,13 +15,9 @@ func deriveVerdict(r *result.Result) {
 	a := *r.Availability
 	a.Verdict = r.RecoveryVerdict()
 	switch b, loss := a.Backlog, a.LastingLoss; {
-	case loss != nil && strings.HasPrefix(loss.Cause, "the system collapsed"):
-		a.Verdict = result.Collapsed
-	case loss != nil && strings.HasPrefix(loss.Cause, "the system thrashes"):
-		a.Verdict, a.Reason = result.Overloaded, result.LastingFault
-	case loss != nil, b != nil && b.Cause != "":
+	case b != nil && b.Cause != "", loss != nil && a.Verdict != result.Collapsed && a.Verdict != result.Overloaded:
 		a.Reason = result.DisplacedLeaders
-	case a.Verdict == result.Overloaded && b.FromNS == 0:
+	case a.Verdict == result.Overloaded && b != nil && b.FromNS == 0:
 		a.Reason = result.ExcessLoad
 	case a.Verdict == result.Overloaded, a.Verdict == result.StillDegraded && a.FaultLasts(time.Duration(r.WarmupNS+r.WindowNS)):
 		a.Reason = result.LastingFault
@@ -41,18 +36,18 @@ func copyVerdict(stored, repeated *result.Result) {
 }
 
 // copyRevisedRecovery covers release 0.10, which accepts shorter baselines and endings, ignores a burst at the end of a
-// run, and uses the backlog of a closed loop. A run that had a time to recover is compared in full.
+// run, and uses the backlog of a closed loop. Other runs are compared in full.
 func copyRevisedRecovery(stored, repeated *result.Result) bool {
 	if !stored.Faulted() || !repeated.Faulted() {
 		return false
 	}
 	old, now := stored.Availability, repeated.Availability
-	if old.RecoveryNS != nil || old.Baseline == now.Baseline && reflect.DeepEqual(old.FinalBacklog(), now.FinalBacklog()) {
-		return false
+	revised := stored.RecoveryVerdict() != now.Verdict || !reflect.DeepEqual(old.LastingLoss, now.LastingLoss) ||
+		old.RecoveryNS == nil && !reflect.DeepEqual(old.Backlog, now.Backlog)
+	if revised {
+		copyRecoveryFields(old, now)
 	}
-	old.Baseline = now.Baseline
-	copyRecovery(stored, repeated)
-	return true
+	return revised
 }
 
 // copyRecovery covers release 0.9, which judges an open loop by its backlog, and no longer blames the placement of leaders
@@ -62,9 +57,14 @@ func copyRecovery(stored, repeated *result.Result) bool {
 	if old == nil || now == nil || now.Backlog == nil && reflect.DeepEqual(old.LastingLoss, now.LastingLoss) {
 		return false
 	}
+	copyRecoveryFields(old, now)
+	return true
+}
+
+func copyRecoveryFields(old, now *result.Availability) {
+	old.Verdict, old.Reason = now.Verdict, now.Reason
 	old.Backlog, old.Baseline, old.LastingLoss = now.Backlog, now.Baseline, now.LastingLoss
 	old.DegradedNS, old.RecoveryNS, old.RecoveredNS = now.DegradedNS, now.RecoveryNS, now.RecoveredNS
-	return true
 }
 
 func copyRecoveries(stored, repeated *result.Result) {

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// recoveredShare of the baseline throughput counts as recovered.
-	recoveredShare = 0.7
+	// RecoveredShare of the baseline throughput counts as recovered.
+	RecoveredShare = 0.7
 	// A drop is certain if it is also below certainShare of the baseline's lower confidence bound.
 	certainShare = 0.8
 	// minBaseline is the number of completions needed to estimate a throughput.
@@ -21,12 +21,12 @@ const (
 	minDrop = 100 * time.Millisecond
 	// dropThreshold times the index of dispersion is the shortfall that noise does not reach.
 	// With independent increments, an excursion reaches x times the index with probability about
-	// exp(-2(1-recoveredShare)x), here 3e-7.
+	// exp(-2(1-RecoveredShare)x), here 3e-7.
 	dropThreshold = 25
 	// A drop that starts more than aftermath after a fault has healed is not its effect.
 	aftermath = 500 * time.Millisecond
-	// A lasting loss leaves at most lastingShare of the baseline throughput.
-	lastingShare = 0.9
+	// LastingShare of the baseline throughput is the most that a lasting loss leaves.
+	LastingShare = 0.9
 	// earlyRequests of each client complete before contention has built up.
 	earlyRequests = 2
 )
@@ -47,7 +47,7 @@ type Recovery struct {
 	LastingLoss bool
 }
 
-// Recovery finds the drops in throughput: periods below recoveredShare of the baseline, whose loss
+// Recovery finds the drops in throughput: periods below RecoveredShare of the baseline, whose loss
 // exceeds the run's noise. The baseline is itself an estimate, so the result is conclusive only if
 // the drops are, for the most part, certain. A drop that the protocol's timers could cause is not,
 // and the baseline must be longer than such a stall.
@@ -63,7 +63,7 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 	if final := (Interval{d.last(outages), run.To}); c.count(final) >= minBaseline {
 		r.Final = c.rate(final)
 		margin := marginOfError(r.Final, final, dispersion)
-		r.LastingLoss = final.Length() >= aftermath && r.Final+margin < float64(lastingShare*low)
+		r.LastingLoss = final.Length() >= aftermath && r.Final+margin < float64(LastingShare*low)
 		low = max(low, min(r.Baseline, r.Final-margin)) // a return to the baseline confirms it
 	}
 	drops := func(rate float64, stall time.Duration) []Interval {
@@ -76,7 +76,7 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 	recovered := func(drops []Interval) bool {
 		return len(drops) == 0 || c.count(Interval{drops[len(drops)-1].To, run.To}) >= minBaseline
 	}
-	rate := float64(recoveredShare * r.Baseline)
+	rate := float64(RecoveredShare * r.Baseline)
 	found, certain := drops(rate, minDrop), drops(min(rate, float64(certainShare*low)), max(minDrop, ownStall))
 	hiddenByNoise := slices.ContainsFunc(d.Faults, func(f Fault) bool {
 		return f.Length() >= aftermath && c.rate(f.Interval) < rate && !slices.ContainsFunc(found, f.overlaps)

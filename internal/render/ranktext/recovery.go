@@ -15,7 +15,7 @@ import (
 // the details of those that do not.
 func Recoveries(c *rank.Comparison) []string {
 	var items []string
-	var recovered, failed, total int
+	var recovered, failed, total, collapsed int
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
 		var names []string
@@ -23,6 +23,9 @@ func Recoveries(c *rank.Comparison) []string {
 		for _, v := range conf.Variants {
 			if runs := runset.Unrecovered(v.Runs); runs != nil {
 				names = append(names, prose.Quoted(v.PlainName)+someSeeds(len(runs), len(v.Runs)))
+				if runs[0].RecoveryVerdict() == result.Collapsed {
+					collapsed++
+				}
 				always += len(runs) / len(v.Runs)
 			} else if !slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.RecoveryVerdict() != result.Recovered }) {
 				recovered++
@@ -47,6 +50,9 @@ func Recoveries(c *rank.Comparison) []string {
 		return []string{fmt.Sprintf("The runs show a recovery in %d of %d cases.", recovered, total)}
 	}
 	text := "There is no recovery under " + strings.Join(items, "; ")
+	if collapsed == failed {
+		text = "The system collapses under " + strings.Join(items, "; ")
+	}
 	if recovered > 0 && recovered+failed == total {
 		return []string{text + "; the other cases recover."}
 	}

@@ -82,7 +82,7 @@ func TestCollapsesAreCountedOverSeeds(t *testing.T) {
 	text := summaryOf(t, runs...) + strings.Join(ranktext.Recoveries(rank.Compare(rank.ByThroughput, runs)), " ")
 	for _, want := range []string{
 		"4 of 5 collapsed", "on 4 of 5 seeds, 2pl ends up serving 160 of 400 arrivals per second; main overhead: lock wait 90%.",
-		"There is no recovery under `2pl` (4 of 5 seeds); the other cases recover.",
+		"The system collapses under `2pl` (4 of 5 seeds); the other cases recover.",
 	} {
 		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
 			t.Errorf("want %q in:\n%s", want, text)
