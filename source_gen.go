@@ -27,6 +27,7 @@ import "embed"
 //go:embed internal/analysis/diagnosis/*[^_]????.go internal/analysis/diagnosis/*[^t].go
 //go:embed internal/analysis/dimension/*[^_]????.go internal/analysis/dimension/*[^t].go
 //go:embed internal/analysis/metric/*[^_]????.go internal/analysis/metric/*[^t].go internal/analysis/metric/set.go
+//go:embed internal/analysis/outcome/*[^_]????.go internal/analysis/outcome/*[^t].go
 //go:embed internal/analysis/peakload/*[^_]????.go internal/analysis/peakload/*[^t].go
 //go:embed internal/analysis/percentile/*[^_]????.go internal/analysis/percentile/*[^t].go
 //go:embed internal/analysis/rank/*[^_]????.go internal/analysis/rank/*[^t].go
@@ -125,6 +126,7 @@ import "embed"
 //go:embed internal/render/details/*[^_]????.go internal/render/details/*[^t].go
 //go:embed internal/render/diagram/*[^_]????.go internal/render/diagram/*[^t].go internal/render/diagram/font.go
 //go:embed internal/render/export/*[^_]????.go internal/render/export/*[^t].go
+//go:embed internal/render/findings/*[^_]????.go internal/render/findings/*[^t].go
 //go:embed internal/render/frame/*[^_]????.go internal/render/frame/*[^t].go internal/render/frame/frame.css internal/render/frame/frame.html internal/render/frame/frame.js
 //go:embed internal/render/label/*[^_]????.go internal/render/label/*[^t].go
 //go:embed internal/render/namedrows/*[^_]????.go internal/render/namedrows/*[^t].go

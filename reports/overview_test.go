@@ -37,7 +37,7 @@ func TestDoubtfulFigures(t *testing.T) {
 	if err := WriteAnswer(&b, results, 80); err != nil {
 		t.Fatal(err)
 	}
-	if text := b.String(); !strings.Contains(text, "2pl ~") || !strings.Contains(text, "~ not in steady state: 2pl, seed 3: requests are still open") {
+	if text := b.String(); !strings.Contains(text, "2pl ~") || !strings.Contains(text, "depend on the length of the run; requests\n  are still open.\nnote: ") {
 		t.Errorf("the answer does not mark the figure, or says something else first:\n%s", text)
 	}
 }

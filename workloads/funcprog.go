@@ -167,10 +167,14 @@ type funcProgram struct {
 
 	coroutine *coroutine // from the attempt's first step to its last
 	finished  bool
+	failed    bool // see Tx.Fail
 }
 
 // Class implements txnproto.Program.
 func (p *funcProgram) Class() txnproto.ClassID { return p.class }
+
+// Failed is for clienthook.EndedByError.
+func (p *funcProgram) Failed() bool { return p.failed }
 
 // OnlyReads implements txnproto.Reader.
 func (p *funcProgram) OnlyReads() bool {
@@ -203,7 +207,7 @@ func (p *funcProgram) Start(attempt int, fresh bool) {
 	}
 	keysOf |= p.earlier << 32
 	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf), rows: p.tx.rows, ops: p.tx.ops}
-	p.finished = false
+	p.finished, p.failed = false, false
 }
 
 // Next implements txnproto.Program.
@@ -302,6 +306,9 @@ func (tx *Tx) Kept() *any { return &tx.program.kept }
 // Rand returns the stream to draw keys and values from. It begins anew with each
 // attempt: with the same draws, or with others where retries take fresh keys.
 func (tx *Tx) Rand() *rng.Stream { return &tx.rand }
+
+// Fail makes the request count as failed if it ends with the rollback of this attempt. Other rollbacks count as intended.
+func (tx *Tx) Fail() { tx.program.failed = true }
 
 func (tx *Tx) step(s txnproto.Step, a txnproto.Action) *txnproto.Result {
 	if s != txnproto.StepOps {

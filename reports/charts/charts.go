@@ -17,6 +17,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -113,8 +114,9 @@ type Set struct {
 	shared     string   // the leading words that all protocol names share
 
 	predictions predictions
-	optima      map[*reports.Result]bool // see plot.Rings
-	facts       []string                 // see sharedFacts
+	optima      map[*reports.Result]bool  // see plot.Rings
+	facts       []string                  // see sharedFacts
+	ofRanking   map[rank.By]findings.List // the findings that all charts of a metric share
 
 	format
 }
@@ -144,7 +146,7 @@ func New(o *reports.Overview) *Set { return newSet(o, screenFormat) }
 func newSet(o *reports.Overview, f format) *Set {
 	s := &Set{
 		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
-		confOf: map[*reports.Entry]*configuration{}, extents: map[string][2]*plot.Extent{},
+		confOf: map[*reports.Entry]*configuration{}, extents: map[string][2]*plot.Extent{}, ofRanking: map[rank.By]findings.List{},
 		confs: configurationsOf(o, f.forPaper), format: f,
 	}
 	if s.view == nil { // The caller has built the overview.

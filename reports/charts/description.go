@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/caption"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
 )
@@ -23,8 +23,10 @@ func (c *Chart) Description() caption.Caption {
 	caveats, _ := c.subject.caveats()
 	d := caption.Caption{
 		File: c.FileName() + ".pdf", Sentences: []string{cmp.Or(c.shows, c.Title)},
-		Caveats: caveattext.Sentences(caveats, nil), Commands: c.commands,
+		Commands: c.commands,
 	}
+	critical, others := c.subject.findings(caveats).Sentences(note.SeverityInfo)
+	d.Sentences, d.Caveats = append(d.Sentences, critical...), append(others, c.captionOnly...)
 	settings := append([]string{c.Caption()}, c.facts...)
 	if s := c.subject.set; s != nil {
 		settings = append(settings, s.sharedFacts()...)
@@ -36,9 +38,7 @@ func (c *Chart) Description() caption.Caption {
 	if settings = slices.DeleteFunc(settings, func(text string) bool { return text == "" }); len(settings) > 0 {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
 	}
-	measured := c.subject.measurements()
-	d.Caveats = slices.Concat(d.Caveats, c.captionOnly, measured.Disturbances(), measured.Caveats(), c.subject.departures())
-	d.Sentences = slices.Concat(d.Sentences, measured.Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
+	d.Sentences = slices.Concat(d.Sentences, c.subject.measurements().Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
 }
 
@@ -50,16 +50,17 @@ func (s *Set) sharedFacts() []string {
 	return s.facts
 }
 
-// departures says where the runs shown depart from the published designs of their protocols.
-func (s *subject) departures() (all []string) {
-	for _, r := range runsIn(s.confs...) {
-		for _, n := range r.TypedNotes() {
-			if n.Category == note.Departure {
-				all = append(all, prose.Capitalized(n.Text))
-			}
-		}
+// findings returns those of the runs shown, which have the given caveats, and of their comparison.
+func (s *subject) findings(caveats caveat.List) findings.List {
+	var w findings.Writer
+	if s.set == nil {
+		return w.OfCaveats(caveats)
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	view, by := s.set.view, s.metrics[0]
+	if _, known := s.set.ofRanking[by]; !known {
+		s.set.ofRanking[by] = w.OfRanking(view.Under(by))
+	}
+	return append(w.OfRuns(view.With(runset.WithoutPredictions(runsIn(s.confs...))), caveats), s.set.ofRanking[by]...)
 }
 
 // starvation defines the starved share if the chart shows it, with the range of the thresholds.

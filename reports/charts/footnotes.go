@@ -5,7 +5,9 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/note"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/ranktext"
 	"interleave/reports"
 )
@@ -113,9 +115,13 @@ func (c *Chart) Footnotes() []string {
 	var lines []string
 	caveats, configurations := c.subject.caveats()
 	for _, same := range caveats.ByKind() {
-		lines = append(lines, caveattext.Footnotes(same)[0]+where(same, configurations))
+		lines = append(lines, footnotes(same)[0]+where(same, configurations))
 	}
 	return slices.Concat(lines, c.subject.disturbances(), c.Explanations())
+}
+
+func footnotes(caveats caveat.List) []string {
+	return findings.Writer{}.OfCaveats(caveats).Footnotes(note.SeverityWarning)
 }
 
 // where restricts a footnote to the configurations in which its caveats hold, unless they hold in all.

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -77,7 +79,11 @@ func (s *subject) measurements() *runtext.Writer {
 // disturbances returns the first few notes on what has affected the measurements shown. The caption has all.
 func (s *subject) disturbances() []string {
 	const few = 3
-	all := s.measurements().Disturbances()
+	found := findings.Writer{}.OfRuns(s.measurements().Set, nil)
+	ofSettings := func(f findings.Finding) bool {
+		return f.Note.Kind == "" || f.Note.Category == note.Caveat || f.Note.Category == note.Ignored
+	}
+	all := slices.Concat(slices.DeleteFunc(found, ofSettings).Sentences(note.SeverityWarning))
 	if len(all) > few+1 {
 		return append(all[:few], itoa(len(all)-few)+" more notes are in the caption")
 	}

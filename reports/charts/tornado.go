@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
 	"interleave/internal/render/senstext"
 	"interleave/internal/render/seriesstyle"
@@ -163,8 +162,8 @@ func tornadoCaveats(q *sensreport.Question) []string {
 			others = append(others, c)
 		}
 	}
-	notes := caveattext.Footnotes(given)
-	for _, note := range caveattext.Footnotes(others) {
+	notes := footnotes(given)
+	for _, note := range footnotes(others) {
 		notes = append(notes, note+" (under some alternatives)")
 	}
 	return notes

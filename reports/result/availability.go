@@ -35,11 +35,11 @@ type Availability struct {
 	RecoveredNS []int64 `json:"recovered_ns,omitempty"`
 	// Baseline is the number of completed transactions per second before the first fault. It is 0 if that period is too
 	// short to determine the degraded time and the time to recover.
-	Baseline    float64      `json:"baseline_throughput"`
-	LastingLoss *LastingLoss `json:"lasting_loss,omitempty"` // set if throughput stayed low after the faults, for a known cause
+	Baseline float64 `json:"baseline_throughput"`
 	// Backlog is the verdict on an open loop, since version 0.9. Its degraded time and its time to recover then refer to
 	// the backlog, the latency and the lost requests instead of throughput.
-	Backlog *Backlog `json:"backlog,omitempty"`
+	Backlog     *Backlog     `json:"backlog,omitempty"`
+	LastingLoss *LastingLoss `json:"lasting_loss,omitempty"` // set if throughput stayed low after the faults, for a known cause
 
 	Failovers []Failover `json:"failovers"`                  // the leader changes
 	Transfers []Failover `json:"leader_transfers,omitempty"` // the leader changes that returned a shard to a zone of --leaders
@@ -86,12 +86,12 @@ type Failover struct {
 }
 
 // SetAvailability stores a in r. If a fault was injected, the run is not expected to reach a steady state.
-// SetAvailability then discards its batch-means confidence intervals, and clears Unsteady, Unstable and
-// Overloaded.
+// SetAvailability then discards its batch-means confidence intervals, and its recovery decides Unsteady and
+// Unstable.
 func (r *Result) SetAvailability(a *Availability) {
 	r.Availability = a
 	if r.Faulted() {
-		r.Unsteady, r.Unstable, r.Overloaded = "", false, false
+		r.StoreOutcome()
 		r.Confidence.Withdraw()
 	}
 }

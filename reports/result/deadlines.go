@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/note"
 )
 
 // Misses counts the requests of a run or a class that reached their deadline.
@@ -33,15 +34,31 @@ func (r *Result) goodputOf(k *Class) float64 {
 
 // missedOf returns the share of the requests that did not complete in time, among those for which that is known. A request
 // that was rejected, or given up before its deadline, never completes. It therefore counts, or else shedding it would
-// improve the share. Rejected arrivals have no class yet, so each class has its share of them.
+// improve the share.
 func (r *Result) missedOf(k *Class) float64 {
 	m := k.misses()
-	rejected := float64(r.TurnedAway)
-	if r.Requests() > 0 {
-		rejected = float64(rejected * stats.Ratio(k.Requests(), r.Requests()))
-	}
-	never := float64(k.GivenUp+m.Unfinished) + rejected
+	never := float64(k.GivenUp+m.Unfinished) + r.rejectedOf(k)
 	return stats.Ratio(never+float64(m.Committed+m.RolledBack), never+float64(k.Committed+k.RolledBack))
+}
+
+// failedOf returns the share of the ended requests that were given up, rejected or ended by an error.
+func (r *Result) failedOf(k *Class) float64 {
+	lost := float64(k.GivenUp) + r.rejectedOf(k)
+	return stats.Ratio(lost+float64(k.Errors), lost+float64(k.Committed+k.RolledBack))
+}
+
+// countsErrors reports whether a result tells errors from intended rollbacks, which releases before 0.10 did not.
+func countsErrors(r *Result, _ *Class) bool {
+	_, hadErrors := r.NoteOf(note.ScriptFailures)
+	return r.Failed != nil || !hadErrors
+}
+
+// rejectedOf returns a class's share of the rejected arrivals, which have no class yet.
+func (r *Result) rejectedOf(k *Class) float64 {
+	if r.Requests() == 0 {
+		return float64(r.TurnedAway)
+	}
+	return float64(float64(r.TurnedAway) * stats.Ratio(k.Requests(), r.Requests()))
 }
 
 // hasOutcomes reports whether any request is known to have met or missed its deadline.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
 )
 
@@ -92,8 +93,9 @@ func ofRun[T number](of func(*Result) T) source {
 // ofNodes is like ofRun for a value that only the servers can observe. A run on real servers lacks it.
 func ofNodes[T number](of func(*Result) T) source { return ofRun(of).simulatedOnly() }
 
-func ofFlag(of func(*Result) bool) source {
-	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[of(r)] })
+// ofOutcome is 1 for a run that has any of the symptoms.
+func ofOutcome(symptoms outcome.Outcome) source {
+	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[r.Outcome().Has(symptoms)] })
 }
 
 // ofOptional is like ofRun, but the value is absent if the callback returns nil.

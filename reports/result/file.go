@@ -1,5 +1,7 @@
 package result
 
+import "interleave/internal/base/note"
+
 // FormatVersion is the version of the format of result files. It increases when an older program would misread a
 // newer file: when a field changes its meaning, but not when one is added. Files written by release 0.1.0 have no
 // version field, and count as version 1.
@@ -16,7 +18,24 @@ type File struct {
 	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
 	Limits     []LoadLimit `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
 	Unmeasured []string    `json:"unmeasured,omitempty"` // the commands of the runs that an unfinished measurement lacks; since version 0.9
+	Findings   []Finding   `json:"findings,omitempty"`   // what qualifies the comparison, the most serious first; since version 0.10
+	Outcomes   []Outcome   `json:"outcomes,omitempty"`   // the outcome of each run, in the order of the runs; since version 0.10
 	Runs       []*Result   `json:"runs"`                 // one result for each run
+}
+
+// Finding is a caveat, a note or another statement that qualifies a comparison.
+type Finding struct {
+	Kind     string       `json:"kind"`            // the kind of caveat, of note or of other finding
+	Severity string       `json:"severity"`        // critical if it invalidates the answer, warning if it qualifies it, and otherwise info
+	Scope    []string     `json:"scope,omitempty"` // the rows that it is about, unless it is about the whole comparison
+	Remedy   note.Changes `json:"remedy,omitzero"` // the settings that would remove it, if they are known
+	Text     string       `json:"text"`            // its wording, which may change between releases
+}
+
+// Outcome is the verdict on the health of a run.
+type Outcome struct {
+	Kind     string   `json:"kind"`               // ok, unstable, failed, collapsed, overloaded, not-recovered, too-short, failed-requests, unsteady or short-window
+	Symptoms []string `json:"symptoms,omitempty"` // all that is wrong with the run; the first is the cause of its kind
 }
 
 // Part identifies one of the parts into which --part divides a sweep.

@@ -13,7 +13,7 @@ import (
 // whole returns the totals over all requests, in the form of a Class.
 func (r *Result) whole() *Class {
 	return &Class{
-		Name: metric.All, Committed: r.Committed, RolledBack: r.RolledBack, GivenUp: r.GivenUp, Unfinished: r.Unfinished,
+		Name: metric.All, Committed: r.Committed, RolledBack: r.RolledBack, Errors: r.Errors, GivenUp: r.GivenUp, Unfinished: r.Unfinished,
 		Starved: r.StarvedCount, Aborted: r.AbortedAttempts, AbortRatio: r.AbortRatio, Aborts: r.Aborts, Attempts: r.Attempts,
 		Latency: r.Latency, Breakdown: r.Breakdown, Starvation: r.Starvation, Misses: r.Misses,
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/txnproto"
@@ -41,6 +42,8 @@ var (
 	MissedMetric = define(metric.Missed, metric.Share, lower, "share of requests that did not complete within their --deadline: given up, rejected, finished late, or overdue at the end",
 		ofClassIn((*Result).missedOf).onlyIf(func(r *Result, _ *Class) bool { return HasDeadlines(r) })).titled("missed share").ofRequests().sampledIf(hasOutcomes).
 		within(func(c *Confidence) Interval { return orUnknown(c.Missed) })
+	FailedMetric = define(metric.Failed, metric.Share, lower, "share of the ended requests whose work was not done: given up, rejected, or ended by an error, but not by an intended rollback",
+		ofClassIn((*Result).failedOf).onlyIf(countsErrors)).titled("failed share").ofRequests().sampledIf(hasOutcomes)
 	AbortRateMetric = define("abort_ratio", metric.Share, lower, "abort rate: aborted attempts / (aborted + committed attempts), 0 to 1",
 		ofClass(func(k *Class) float64 { return k.AbortRatio })).titled("abort rate").aliased("abort_rate").
 		within(func(c *Confidence) Interval { return c.AbortRatio }).sampledIf(func(k *Class) bool { return k.Committed+k.Aborted > 0 })
@@ -99,6 +102,7 @@ var classMetrics = []Definition{
 	define("attempts_p99", metric.Count, lower, "99th percentile of the attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.P99 })).titled("p99 attempts").sampledIf(hasCommits),
 	define("attempts_max", metric.Count, lower, "most attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.Max })).titled("max attempts").sampledIf(hasCommits),
 	defineTotal("aborted_attempts", lower, "number of aborted attempts", ofClass(func(k *Class) uint64 { return k.Aborted })).notInCSV(),
+	FailedMetric,
 }
 
 // runMetrics are measured for the run as a whole.
@@ -106,9 +110,9 @@ var runMetrics = []Definition{
 	define("window_ns", metric.Time, neither, "length of the measurement window, from the end of the warm-up to the end of the run", ofRun(func(r *Result) int64 { return r.WindowNS })),
 	define(metric.Makespan, metric.Time, lower, "time until a finite workload, such as one with --per-client, has finished; undefined after a warm-up or if the run ends earlier",
 		ofRun(func(r *Result) int64 { return r.WindowNS }).onlyIf(coversWorkload)).notInCSV(),
-	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofFlag(func(r *Result) bool { return r.Unsteady != "" })),
-	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, else 0", ofFlag(func(r *Result) bool { return r.Unstable }).onlyIf(hasStarvation)),
-	define("overloaded", metric.Count, lower, "1 if most requests exceed the starvation threshold, else 0", ofFlag(func(r *Result) bool { return r.Overloaded }).onlyIf(hasStarvation)),
+	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofOutcome(outcome.NotSteady|outcome.FallsBehind)),
+	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, or the run stalled, collapsed or ended over its capacity, else 0", ofOutcome(outcome.FallsBehind).onlyIf(hasStarvation)),
+	define("overloaded", metric.Count, lower, "1 if most requests, or most of a class that is not starved, exceed the starvation threshold, or a run with faults ended over its capacity, else 0", ofOutcome(outcome.Overloaded).onlyIf(hasStarvation)),
 	define("warmup_ns", metric.Time, neither, "length of the warm-up, including any automatic extension", ofRun(func(r *Result) int64 { return r.WarmupNS }).onlyIf(hasStarvation)),
 	define("virtual_ns", metric.Time, neither, "total virtual time: initial leader election, warm-up and window", ofRun(func(r *Result) int64 { return r.VirtualNS })).notInCSV(),
 	defineTotal("turned_away", lower, "open loop: arrivals rejected at the admission limit (--max-open)", ofRun(func(r *Result) uint64 { return r.TurnedAway })),

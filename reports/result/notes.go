@@ -1,6 +1,8 @@
 package result
 
 import (
+	"slices"
+
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 )
@@ -32,4 +34,16 @@ func (r *Result) TypedNotes() []Note {
 		}
 	}
 	return notes
+}
+
+// NoteOf returns the first note that has one of the kinds. It is part of the simulator's implementation.
+func (r *Result) NoteOf(kinds ...note.Kind) (n Note, found bool) {
+	notes := r.NoteDetails
+	if len(notes) < len(r.Notes) { // Early releases stored only the text, which is slow to decode.
+		notes = r.TypedNotes()
+	}
+	if at := slices.IndexFunc(notes, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
+		return notes[at], true
+	}
+	return n, false
 }

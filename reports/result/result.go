@@ -103,6 +103,9 @@ type Result struct {
 	TurnedAway uint64 `json:"turned_away"` // open loop: arrivals rejected at the --max-open limit
 	Unfinished uint64 `json:"unfinished"`  // requests in progress at the end
 	OldestNS   int64  `json:"oldest_unfinished_ns"`
+	// Errors counts the requests among RolledBack that an error ended. Failed is nil before version 0.10.
+	Errors uint64   `json:"errors,omitempty"`
+	Failed *float64 `json:"failed,omitempty"`
 
 	Throughput      float64           `json:"throughput"`     // committed requests per virtual second
 	AttemptsPerS    float64           `json:"attempts_per_s"` // finished attempts per virtual second
@@ -133,7 +136,7 @@ type Result struct {
 	// Starvation is nil in results before version 0.3. In those results, Starved is based on a request's number of
 	// attempts rather than on its response time.
 	Starvation *Starvation `json:"starvation,omitempty"`
-	// Overloaded says that the median request is over the starvation threshold.
+	// Overloaded says that most requests, or most of one class, are late, or that a run with faults lacks the capacity for its load.
 	Overloaded bool `json:"overloaded"`
 	// ClientGroups divides the clients into quartiles by their initial clock offset, the slowest clocks
 	// first. With fewer than four clients, each is a group.
@@ -169,7 +172,7 @@ type Result struct {
 	Confidence Confidence `json:"confidence"`
 	// Unsteady explains why the run is not in steady state. It is "" if there is no sign of that.
 	Unsteady string `json:"unsteady,omitempty"`
-	// Unstable says that the backlog of old requests kept growing. Unsteady has the details.
+	// Unstable says that the backlog of old requests kept growing, or the run stalled or collapsed. Unsteady has the details.
 	Unstable bool     `json:"unstable"`
 	OverTime OverTime `json:"over_time"`
 	Laws     []Law    `json:"laws"`
@@ -310,6 +313,7 @@ type Class struct {
 	Name          string            `json:"name"`                 // the name of the class or group
 	Committed     uint64            `json:"committed"`            // requests that committed
 	RolledBack    uint64            `json:"rolled_back"`          // requests that the application rolled back
+	Errors        uint64            `json:"errors,omitempty"`     // those among them that an error ended; since version 0.10
 	GivenUp       uint64            `json:"given_up"`             // requests abandoned at the retry limit or at their deadline
 	Misses        *Misses           `json:"misses,omitempty"`     // with deadlines: the requests that reached theirs
 	Unfinished    uint64            `json:"unfinished"`           // requests in progress at the end

@@ -67,12 +67,9 @@ func (r *Result) StarvationRule() string {
 	}
 }
 
-// OverloadHidesStarvation reports whether most requests are over their threshold or the run stopped making progress, under a
-// rule that need not count its requests as starved. Such a run meets no upper bound on starvation. Unlike Overloaded, this
-// can also hold for a run with faults.
-func (r *Result) OverloadHidesStarvation() bool {
-	return r.StarvationRule() == RuleOvertaken && (2*r.Starvation.OverThreshold > r.Requests() || r.Verdict.NoProgress())
-}
+// OverloadHidesStarvation reports whether the run meets no upper bound on its starved share, because its requests are mostly
+// late or it stopped making progress.
+func (r *Result) OverloadHidesStarvation() bool { return r.Hides(StarvedMetric.Metric) != 0 }
 
 // LateRequests returns the number of late requests, and how many of them are unfinished. Unlike the fields of
 // Starvation, it is also valid for results before version 0.9.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/steady"
 	"interleave/reports"
 )
@@ -36,7 +37,7 @@ func (s stage) run(settings []string) (results []*reports.Result) {
 // throughput returns the mean throughput of a configuration, or 0 if it fails or is unstable.
 func (s stage) throughput(settings []string) float64 {
 	results := s.run(settings)
-	if state := steady.Of(results...); state.Failure != nil || state.Kind == steady.Unstable {
+	if state := steady.Of(results...); state.Failure != nil || state.Has(outcome.Unstable) {
 		return 0
 	}
 	mean, _ := metric.Mean(reports.Ranking{}.Metric(), results)

@@ -229,6 +229,7 @@ func (c *Clients) declare(p txnproto.Declarer) []txnproto.Op {
 
 // requestEnded counts and reports a request. After Close, only commits are reported.
 func (c *Clients) requestEnded(r *RequestRecord, prog txnproto.Program) {
+	r.Error = r.Ending == EndRolledBack && clienthook.EndedByError(prog)
 	if p, ok := prog.(clienthook.EndObserver); ok {
 		p.RequestEnded(r.Ending == EndCommitted)
 	}

@@ -74,6 +74,8 @@ type RequestRecord struct {
 	// Unaccounted is the time that no step of the request has reported, or that two steps have. Parts includes a
 	// correction for it. Unless failures are being detected, any such time is a bug in the accounting.
 	Unaccounted time.Duration
+	// Error says that the request was rolled back because of an error, and not by its own logic.
+	Error bool
 }
 
 // Watcher observes each request to a shard and its reply, for timelines and traces. A message is valid only until

@@ -241,6 +241,7 @@ func (w *Workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
 	}
 	r.finish(tx.Rand())
 	if r.err != nil {
+		tx.Fail()
 		if w.failed++; w.failed == 1 {
 			w.first = r.err.Error()
 		}

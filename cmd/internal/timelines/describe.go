@@ -1,6 +1,8 @@
 package timelines
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"interleave/cmd/internal/weblink"
@@ -8,7 +10,9 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
@@ -61,16 +65,20 @@ func impliedByProtocol(r *spec.Run, setting string) bool {
 	return r.FixedSettings()[setting] != "" || setting == "clock-skew" && r.Get("timestamps") != "clock"
 }
 
-// Caveats is ranktext.CaveatSentences in plain text, for runs that are shown with their failures, and with a mark if they
-// are not in steady state.
-func Caveats(conclusions ...*rank.Conclusion) (limits, others []string) {
-	limits, others = ranktext.CaveatSentences(conclusions, webtext.Browser, caveat.Failed, caveat.Unsteady)
-	for _, texts := range [][]string{limits, others} {
-		for i := range texts {
-			texts[i] = strings.ReplaceAll(texts[i], "`", "")
+// Caveats words the caveats of conclusions about the same runs, which are shown with their failures. A caveat that depends on
+// the metric gets a sentence for each.
+func Caveats(conclusions ...*rank.Conclusion) (critical, warnings []string) {
+	byMetric := map[string]caveat.List{}
+	for _, conclusion := range conclusions {
+		for _, c := range ranktext.CaveatsOf(conclusion).Without(caveat.Unsteady) { // The notes have that for each run.
+			byMetric[c.Metric] = append(byMetric[c.Metric], c)
 		}
 	}
-	return limits, others
+	var all findings.List
+	for _, m := range slices.Sorted(maps.Keys(byMetric)) {
+		all = append(all, findings.Writer{Wording: webtext.Browser}.OfCaveats(byMetric[m])...)
+	}
+	return all.Beside(caveat.Failed).Lines(note.SeverityWarning)
 }
 
 // Notes returns the notes on the settings and on the runs.

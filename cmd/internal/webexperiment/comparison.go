@@ -9,9 +9,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/message"
 	"interleave/internal/render/plot"
-	"interleave/internal/render/runtext"
 	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -51,9 +49,6 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		v.Pages = append(v.Pages, p)
 	}
 	v.AddResults(results)
-	for _, reason := range runtext.UndefinedStarvation(metric.All, ranked.Results) {
-		v.Add(message.Text(reason + "."))
-	}
 	return v
 }
 

@@ -6,9 +6,8 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -54,9 +53,9 @@ func (l *NoteList) FoldBackground() {
 
 // AddResults appends the notes of the results, merged as on the command line.
 func (l *NoteList) AddResults(results []*result.Result) {
-	w := runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Wording: l.render}}
+	found := findings.Writer{Wording: l.render}.OfRuns(runset.New(results), nil)
 	seen := map[note.Kind]bool{}
-	for _, n := range w.Notes() {
+	for _, n := range found.Notes() {
 		switch text := l.textOf(n, results); {
 		case n.Category == note.Remark && seen[n.Kind]:
 			l.MoreNotes = append(l.MoreNotes, text)

@@ -29,8 +29,8 @@ func answer(runs []spec.Run, conclusions []*rank.Conclusion) (sentences []rankte
 	if sentences == nil {
 		sentences = ranking(runs, conclusions)
 	}
-	limits, caveats := timelines.Caveats(conclusions...)
-	return slices.Concat(plain(limits), failures(compared.Results), sentences, lostUpdates(compared.Results)), caveats
+	critical, caveats := timelines.Caveats(conclusions...)
+	return slices.Concat(failures(compared.Results), plain(critical), sentences, lostUpdates(compared.Results)), caveats
 }
 
 func plain(texts []string) (sentences []ranktext.Sentence) {

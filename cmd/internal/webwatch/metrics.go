@@ -102,8 +102,8 @@ func starvedReading(r *result.Result) Reading {
 	if slowest := runset.SlowestVictim(class, r); slowest > 0 {
 		detail += "; the slowest took " + units.Time(slowest)
 	}
-	if r.Overloaded {
-		detail += "; " + runtext.Overload(r)
+	if why := runtext.Hidden(result.StarvedWorstMetric.Metric, r); why != "" {
+		detail += "; " + why
 	}
 	return Reading{Value: share, Text: units.Share(share), Detail: detail, Worst: worstRequest(r)}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/percentile"
@@ -26,6 +27,7 @@ type caveatExample struct {
 	classes     string // the setting, if the metric is that of a class; it then needs several seeds
 	deadline    string // the setting, by which a search chooses its metric
 	peak        bool
+	freshKeys   bool
 	both        bool   // the rival has the flaw too
 	oneProtocol bool   // the rival is occ too, with another commit protocol
 	tuned       string // takes the place of occ in tune, which has the isolation level from the settings
@@ -76,6 +78,18 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 			r.Resources.LatchedSteps, r.Resources.LatchWaitNS = []string{"releases"}, r.WindowNS
 		}
 	}},
+	caveat.NoFault: {flaw: func(r *reports.Result) { r.AddNotes(note.FaultNotStarted.With(note.Args{Duration: time.Minute})) }},
+	caveat.Errors: {both: true, flaw: func(r *reports.Result) {
+		r.RolledBack, r.Errors, r.Classes[1].RolledBack, r.Classes[1].Errors = 900, 900, 900, 900
+	}},
+	caveat.Overloaded: {flaw: func(r *reports.Result) {
+		r.Classes[1].Starvation = lateRequests(4000)
+		r.Starvation = lateRequests(4000)
+	}},
+	caveat.FreshKeys: {freshKeys: true, flaw: func(r *reports.Result) { r.AbortRatio = max(r.AbortRatio, 0.4) }},
+	caveat.LastingLoss: {flaw: func(r *reports.Result) {
+		fake.AddFault(r, runresult.Availability{Verdict: runresult.Recovered, RecoveryNS: new(int64(1e9)), LastingLoss: &runresult.LastingLoss{Before: 10, After: 8}})
+	}},
 	caveat.NeverRan: {flaw: func(r *reports.Result) {
 		inPilot := &runresult.Starvation{Threshold: &runresult.Threshold{UncontendedNS: 1e6}}
 		r.Classes = append(r.Classes, reports.Class{Name: "rare", Starvation: inPilot})
@@ -88,6 +102,18 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.UnequalLength: {metric: "deadlocks", flaw: func(r *reports.Result) {
 		r.Committed, r.Classes[0].Committed, r.Classes[1].Committed, r.WindowNS = 5000, 2500, 2500, r.WindowNS/2
 	}},
+}
+
+func lateRequests(n uint64) *runresult.Starvation {
+	return &runresult.Starvation{Rule: runresult.RuleOvertaken, Late: n, OverThreshold: n}
+}
+
+// keys returns the value of distribution, and any further setting in the given format.
+func (e caveatExample) keys(format string) string {
+	if e.freshKeys {
+		return "zipfian" + fmt.Sprintf(format, "fresh-keys", true)
+	}
+	return "uniform"
 }
 
 func transient(r *reports.Result) {
@@ -150,7 +176,7 @@ func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*
 		r = r.AtPeak(runresult.Peak{Clients: run.Clients, Shape: runresult.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
 	}
 	if run.Fault != "" && run.Fault != "none" {
-		fake.AddFault(r, runresult.Availability{})
+		fake.AddFault(r, runresult.Availability{RecoveryNS: new(int64(1e9))})
 	}
 	flawed := e.flaw != nil && (!rival || e.both)
 	if r.Digest = fmt.Sprint(flawed, rival, run.Seed); flawed {

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/regress"
-	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/pool"
@@ -111,25 +110,7 @@ func (cmd *compareCommand) compareResults(before, after string) (*regress.Report
 		r.Command = formerdefaults.PinnedCommand(r)
 	}
 	noteMixedSystems(cmd.env, slices.Concat(old, new))
-	cmd.noteDisturbances(before, old)
-	cmd.noteDisturbances(after, new)
 	return cmd.compare(before, after, old, new)
-}
-
-// noteDisturbances repeats the warnings of measurements, because a disturbed machine looks like a regression.
-func (cmd *compareCommand) noteDisturbances(path string, results []*reports.Result) {
-	seen := map[string]bool{}
-	for _, r := range results {
-		if r.Measured == nil {
-			continue
-		}
-		for _, n := range r.TypedNotes() {
-			if n.Category == note.Warning && !seen[n.Text] {
-				seen[n.Text] = true
-				cmd.env.note(path + ": " + n.Text)
-			}
-		}
-	}
 }
 
 // compare tests the results of the files or executables before and after.

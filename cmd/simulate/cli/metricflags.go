@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/reports"
 	runresult "interleave/reports/result"
 	"interleave/sim/spec"
@@ -75,6 +76,14 @@ type rankingFlag struct {
 	given    []string
 	err      error // the reason that the last value was rejected
 	deferred bool  // see metricFlags.deferProtocolMetrics
+}
+
+// value returns the ranking. Without the flag, the runs decide between throughput and goodput.
+func (f *rankingFlag) value() rank.By {
+	if f.given == nil {
+		return rank.By{}
+	}
+	return rank.ByMetric(f.by.Metric())
 }
 
 func (f *rankingFlag) String() string {
@@ -217,6 +226,8 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 		switch {
 		case m.Faults && !s.faults:
 			return badf("%s: %s is measured only in runs with faults: want runs with --fault or --crash", flag, m)
+		case m.Name == metric.Missed && !s.deadline:
+			return badf("%s: %s is measured only with a deadline: want runs with --deadline, or the metric failed, which counts the requests that are given up", flag, m)
 		case m.OfDeadlines() && !s.deadline:
 			return badf("%s: %s is measured only with a deadline: want runs with --deadline", flag, m)
 		case m.Name == metric.Makespan && !s.finite:

@@ -17,7 +17,7 @@ func TestRequire(t *testing.T) {
 		want, _, _ := command(loaded(&n), "", strings.Fields(args)...)
 		for _, args := range []string{args, "report kept --format " + string(format)} {
 			got, errs, code := command(loaded(&n), "", strings.Fields(args+" --require p99<20ms --require deadlocks=0")...)
-			if code != exitFailed || beforeListing(errs) != missed || withoutCommands(got) != withoutCommands(want) {
+			if code != exitFailed || !strings.HasSuffix(beforeListing(errs), missed) || withoutCommands(got) != withoutCommands(want) {
 				t.Errorf("%s: exit %d: %s%s", args, code, errs, got)
 			}
 		}

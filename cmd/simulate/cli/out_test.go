@@ -93,7 +93,7 @@ func TestKilledTwiceAndResumed(t *testing.T) {
 		}
 	}
 	if out, errs, code := command(panics, "", "report", "kept"); code != 0 || errs != "simulate: note: 2 runs missing; repeat the simulate run command to resume\n" ||
-		!strings.Contains(out, "mean of 4 seeds · 2 of 6 runs missing") || strings.Contains(out, "all runs kept") {
+		!strings.Contains(out, "mean of 4 seeds\nIncomplete: 2 of 6 runs missing") || strings.Contains(out, "all runs kept") {
 		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 	var n atomic.Int64

@@ -17,12 +17,11 @@ import (
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/export"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/figures"
@@ -145,7 +144,7 @@ func (o *output) ranking(s *spec.Spec) reports.Ranking {
 // the summary shows full tables.
 func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	if o.format.isDataOnly() {
-		o.noteCaveats(results)
+		o.noteFindings(results)
 	}
 	by, out, width := o.ranking(s), o.env.out, o.env.terminal.width
 	text := o.env.newOutput(o.suggest)
@@ -202,30 +201,14 @@ func (o *output) writeAnnotatedJSON(w io.Writer, results []*reports.Result) erro
 	if o.isPart() {
 		file.Part = new(runresult.Part(o.part))
 	}
-	return export.WriteFile(w, rank.ByMetric(o.metrics.rank.by.Metric()), results, file)
+	return export.WriteFile(w, o.metrics.rank.value(), results, file)
 }
 
-// noteCaveats prints the caveats and warnings of the results on standard error.
-func (o *output) noteCaveats(results []*reports.Result) {
-	seen := map[string]bool{}
-	for _, r := range results {
-		for _, n := range r.TypedNotes() {
-			if n.Category == note.Caveat {
-				n.Text = n.Args.Detail
-			} else if n.Category != note.Server && n.Category != note.Warning && (r.Measured == nil || n.Category != note.Bottleneck) {
-				continue
-			}
-			if !seen[n.Text] {
-				seen[n.Text] = true
-				o.env.note(n.Text)
-			}
-		}
-	}
-	for _, text := range caveattext.Sentences(ranktext.CaveatsOf(rank.Conclude(rank.By{}, results)), nil) {
-		o.env.note(prose.Breakable(text))
-	}
-	for _, n := range runset.LibraryShare(results) {
-		o.env.note(n.Text)
+// noteFindings prints the findings on standard error, for a format that has no place for them.
+func (o *output) noteFindings(results []*reports.Result) {
+	c := rank.Compare(o.metrics.rank.value(), runresult.Printable(results))
+	for _, text := range slices.Concat(findings.Writer{}.Of(c).Lines(note.SeverityInfo)) {
+		o.env.note(prose.Breakable(strings.TrimPrefix(text, "note: ")))
 	}
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ func TestStatesReachEveryOutput(t *testing.T) {
 	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
 			for k, state := range states {
-				if !suite.Samples(t, len(states), i, k) {
+				if !suite.Samples(t, len(states), i, k) || slices.Contains(o.never, state) {
 					continue
 				}
 				example := caveatExamples[state]
@@ -31,8 +32,8 @@ func TestStatesReachEveryOutput(t *testing.T) {
 				if !adds(cmp.Or(o.own[state], caveattext.Mark(state))) {
 					t.Errorf("the state %s is missing from:\n%.2500s", state, text)
 				}
-				// The metric unstable of CSV is the stored flag, which also covers a run that is too short.
-				if state != caveat.Unstable && !strings.Contains(o.name, "csv") && adds(caveattext.Mark(caveat.Unstable)) {
+				// The metric unstable of CSV and JSON also covers a run that is too short.
+				if state != caveat.Unstable && !strings.Contains(o.name, "csv") && !strings.Contains(o.name, "json") && adds(caveattext.Mark(caveat.Unstable)) {
 					t.Errorf("the state %s is called unstable in:\n%.2500s", state, text)
 				}
 			}

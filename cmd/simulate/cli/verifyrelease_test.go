@@ -46,7 +46,7 @@ func rewriteWithChecksum(t *testing.T, name, old, new string) {
 
 func TestVerifyNotesACorrectedInterval(t *testing.T) {
 	earlierSweep(t)
-	wantOutput(t, "verify old", exitOK, "2 runs reproduced", "former confidence intervals of starved and starved_by_attempts")
+	wantOutput(t, "verify old", exitOK, "2 runs reproduced", "former values or confidence intervals of starved and starved_by_attempts")
 }
 
 func TestVerifyTellsAnotherReleaseFromDamage(t *testing.T) {

@@ -2,16 +2,14 @@
 //
 // A side of a comparison is a group of runs that differ only in their seeds. [Of] returns the caveats of one side, and
 // [Against] those that it has beside another. Package rank adds those that depend on the metric, and decides the
-// outcome. Package caveattext has the only wording.
-//
-// An output shows every caveat that it gets, except for the kinds that it removes with [List.Without] because it has
-// marks of its own for them. A new kind therefore reaches all outputs without a change to any.
+// outcome. Package caveattext has the only wording, and package findings takes it to the outputs.
 package caveat
 
 import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -26,6 +24,11 @@ const (
 	Unstable        Kind = "unstable"         // a run stopped making progress, or had a growing backlog
 	Collapsed       Kind = "collapsed"        // it collapsed after a fault; value is the share of such seeds
 	NotRecovered    Kind = "not-recovered"    // it is overloaded, draining or degraded at the end; value is the share of such seeds
+	LastingLoss     Kind = "lasting-loss"     // it counts as recovered, but stays slower than before its faults; value is the share of such seeds
+	NoFault         Kind = "no-fault"         // a fault of the plan did not start, or had no effect
+	Errors          Kind = "errors"           // errors ended requests; value is their share
+	Overloaded      Kind = "overloaded"       // most requests are late; value is the late share
+	FreshKeys       Kind = "fresh-keys"       // retries draw other keys, and so escape hot ones; value is the abort rate
 	NoPeak          Kind = "no-peak"          // no load is stable and meets the condition
 	MissingClass    Kind = "missing-class"    // no request of a class committed
 	NeverRan        Kind = "never-ran"        // a class had no request in some runs; value is their share
@@ -41,7 +44,7 @@ const (
 	KeyHints        Kind = "key-hints"        // it leads with a policy that knows keys in advance, unlike those of the rival
 	FreeDecisions   Kind = "free-decisions"   // it leads with a policy of your own, whose decisions take no time
 	HiddenGroup     Kind = "hidden-group"     // a class or zone fares worse than under the rival, although the total does not
-	TradeOff        Kind = "trade-off"        // it leads in one class or zone, but another fares worse than under the rival
+	TradeOff        Kind = "trade-off"        // it leads in one class or zone, but another fares worse; or it starves fewer requests, which wait much longer
 	OneSeed         Kind = "one-seed"         // it is a single run with faults, whose outages have no confidence interval
 	TooShort        Kind = "too-short"        // a run is too short to show whether it is stable
 	Unsteady        Kind = "unsteady"         // the runs are not in steady state
@@ -54,8 +57,9 @@ const (
 
 // Kinds lists all kinds, in the order in which they are shown.
 var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, Collapsed, NotRecovered, NoPeak, MissingClass, NeverRan, GivenUp, RolledBack, OtherMix, FewerWrites, LongerDeadline, Weaker, Async,
-	UnequalSettings, FewerLatches, KeyHints, FreeDecisions, HiddenGroup, TradeOff, OneSeed, TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
+	ClientLimit, Failed, Unstable, Collapsed, NotRecovered, LastingLoss, NoFault, NoPeak, MissingClass, NeverRan, Errors, GivenUp, Overloaded,
+	RolledBack, OtherMix, FewerWrites, LongerDeadline, Weaker, Async,
+	UnequalSettings, FewerLatches, KeyHints, FreeDecisions, FreshKeys, HiddenGroup, TradeOff, OneSeed, TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
 }
 
 // Caveat is one reason why the value of a side cannot be taken at face value.
@@ -71,6 +75,12 @@ type Caveat struct {
 	RivalValue float64 `json:"rival_value,omitempty"` // the same value for the rival
 	Clients    int     `json:"clients,omitempty"`     // the number of clients, if that matters
 	Seeds      int     `json:"seeds,omitempty"`       // the number of seeds, if that matters
+	// Critical is true if the caveat invalidates this comparison, although its kind does not always do so.
+	Critical bool `json:"critical,omitempty"`
+	// ThresholdNS is the time after which a request is late, if that matters and the requests have a common one.
+	ThresholdNS int64 `json:"threshold_ns,omitempty"`
+	// Evidence is the note of a run that the caveat rests on, if there is one.
+	Evidence note.Note `json:"evidence,omitzero"`
 	// Rejected is the share of rejected arrivals among the requests that a side gave up.
 	Rejected float64 `json:"rejected,omitempty"`
 	// Backlog is the backlog after the faults, with the means over the seeds that it is about.
@@ -90,6 +100,16 @@ func (c Caveat) OtherWork() bool {
 // List is the caveats of a comparison, in any order and possibly with repetitions.
 type List []Caveat
 
+// Severity returns that of the most serious caveat. A side that is unstable or did other work usually leaves an answer valid,
+// because it cannot win.
+func (l List) Severity() note.Severity {
+	critical := func(c Caveat) bool { return c.Critical || c.Kind == MissingClass && c.Group == "" }
+	if l.Has(ClientLimit, Failed, Collapsed, NotRecovered, NoFault, NeverRan, Errors) || slices.ContainsFunc(l, critical) {
+		return note.SeverityCritical
+	}
+	return note.SeverityWarning
+}
+
 // Only returns the caveats of the given kinds.
 func (l List) Only(kinds ...Kind) List {
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !slices.Contains(kinds, c.Kind) })
@@ -101,14 +121,27 @@ func (l List) Without(kinds ...Kind) List {
 }
 
 // Distinct returns the caveats without those that restate another: a class of which a side commits less than its share
-// also has a lower throughput there.
+// also has a lower throughput there, and one that never commits keeps the side from a steady state.
 func (l List) Distinct() List {
-	shortfalls := l.Only(MissingClass, GivenUp, OtherMix)
+	shortfalls, missing := l.Only(MissingClass, GivenUp, OtherMix), l.Only(MissingClass)
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool {
+		if c.Kind == Unstable || c.Kind == Unsteady || c.Kind == TooShort {
+			return slices.ContainsFunc(missing, func(o Caveat) bool { return o.Side == c.Side && o.Scope == c.Scope })
+		}
 		ofRate := c.Metric == result.ThroughputMetric.Name || c.Metric == result.GoodputMetric.Name
 		return c.Kind == HiddenGroup && ofRate &&
 			slices.ContainsFunc(shortfalls, func(o Caveat) bool { return o.Side == c.Side && o.Group == c.Group && o.Scope == c.Scope })
 	})
+}
+
+// Restates reports whether the caveats take the place of a note of one of their runs. They always do for its steadiness and
+// its clients, which are judged over all seeds.
+func (l List) Restates(n note.Note) bool {
+	byNote := map[note.Kind]Kind{
+		note.FaultNotStarted: NoFault, note.FaultWithoutEffect: NoFault, note.ScriptFailures: Errors, note.KeyHints: KeyHints, note.FreeDecisions: FreeDecisions,
+	}
+	rejects := n.Kind == note.ArrivalsRejected && slices.ContainsFunc(l, func(c Caveat) bool { return c.Rejected > 0 })
+	return rejects || l.Has(byNote[n.Kind]) || n.Kind == note.ClientsSaturated || slices.Contains(steady.NoteKinds, n.Kind)
 }
 
 // Has reports whether any caveat has one of the kinds.

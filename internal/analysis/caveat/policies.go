@@ -1,8 +1,6 @@
 package caveat
 
 import (
-	"slices"
-
 	"interleave/internal/base/note"
 )
 
@@ -21,10 +19,6 @@ func OfPolicies(leader Side, behind []Side) List {
 
 // policyNoted returns the name of a policy that has a note of one of the kinds, or "".
 func (s Side) policyNoted(kinds ...note.Kind) string {
-	for _, n := range s.Runs[0].NoteDetails {
-		if slices.Contains(kinds, n.Kind) {
-			return n.Args.Subject
-		}
-	}
-	return ""
+	n, _ := s.Runs[0].NoteOf(kinds...)
+	return n.Args.Subject
 }

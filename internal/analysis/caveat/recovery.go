@@ -1,6 +1,7 @@
 package caveat
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -39,10 +40,8 @@ func (s Side) unrecovered(runs []*result.Result) Caveat {
 	first, b := runs[0], runset.MeanBacklog(runs)
 	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(upgrade.Results(runs)), Loss: meanLoss(runs)}
 	end.KeepsUp = b != nil && float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate)
-	c := Caveat{Kind: NotRecovered, Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
-	if end.Verdict == result.Collapsed {
-		c.Kind = Collapsed
-	}
+	c := Caveat{Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
+	c.Kind = cmp.Or(map[result.Recovery]Kind{result.Collapsed: Collapsed, result.Recovered: LastingLoss, result.NoBaseline: LastingLoss}[end.Verdict], NotRecovered)
 	// Time may tell, unless a fault or its effect on the leaders remains.
 	lasts := end.Reason == result.LastingFault || end.Reason == result.DisplacedLeaders
 	undecided := end.Verdict == result.Draining || end.Verdict == result.StillDegraded && !lasts

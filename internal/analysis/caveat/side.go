@@ -1,11 +1,17 @@
 package caveat
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/peakload"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
+	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -18,7 +24,8 @@ type Side struct {
 
 // Of returns the caveats that a side has whatever it is compared with.
 func Of(s Side) List {
-	all := slices.Concat(s.clientLimit(), s.state(), s.recovery(), s.losses(), s.neverRan(), s.peak())
+	state := steady.Of(s.Runs...)
+	all := slices.Concat(s.clientLimit(), ofSteadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak())
 	for i := range all {
 		all[i].Side = s.Name
 	}
@@ -49,38 +56,84 @@ func (s Side) level() history.Level {
 	return level
 }
 
-// ofState has the caveat of each kind of state that has one.
-var ofState = map[steady.Kind]Kind{steady.ShortWindow: ShortWindow, steady.Unsteady: Unsteady, steady.TooShort: TooShort, steady.Unstable: Unstable}
-
-// OfState returns the kind of caveat that runs in a state have, or "" if they have none.
+// OfState returns the kind of caveat that says why runs do not measure a steady state, or "" if they do.
 func OfState(s steady.State) Kind {
-	if s.Failure != nil && s.Kind != steady.Unstable {
-		return Failed
-	}
-	return ofState[s.Kind]
+	return map[outcome.Outcome]Kind{
+		outcome.NoProgress: Unstable, outcome.GrowingBacklog: Unstable, outcome.FailedCheck: Failed,
+		outcome.TooShort: TooShort, outcome.Trend: Unsteady, outcome.ShortWindow: ShortWindow,
+	}[(s.Outcome & (steady.Steadiness | outcome.FailedCheck)).Cause()]
 }
 
-// state returns the most serious reason why the runs do not measure a steady state.
-func (s Side) state() List {
-	state := steady.Of(s.Runs...)
+// ofSteadiness returns the caveat of that kind.
+func ofSteadiness(state steady.State) List {
 	c := Caveat{Kind: OfState(state)}
 	switch {
 	case c.Kind == "":
 		return nil
 	case c.Kind == Failed:
 		c.Detail = string(state.Failure.Verdict)
-	case state.Evidence.Verdict.NoProgress():
+	case state.Has(outcome.NoProgress):
 		c.Detail = string(state.Evidence.Verdict)
 	default:
 		c.Advice = state.Remedy
+		c.Evidence, _ = state.Evidence.NoteOf(note.Unsteady)
 	}
 	return List{c}
+}
+
+// overload returns a caveat if most requests, or most of one class, are late. It is implied if the runs do not sustain their
+// load.
+func (s Side) overload(state steady.State) List {
+	symptom := (state.Outcome & (outcome.MostlyLate | outcome.LateClass)).Cause()
+	if symptom == 0 || state.Has(outcome.FallsBehind&^outcome.TooShort) {
+		return nil
+	}
+	r, c := s.Runs[slices.IndexFunc(s.Runs, func(r *result.Result) bool { return r.Outcome().Has(symptom) })], Caveat{Kind: Overloaded}
+	if symptom == outcome.LateClass {
+		c.Group = r.LateClasses()[0].Name
+	}
+	for _, r := range s.Runs {
+		c.Value += result.LateMetric.Value(r, cmp.Or(c.Group, metric.All)) / float64(len(s.Runs))
+	}
+	if t := groupIn(r, c.Group).Starvation.Threshold; t != nil {
+		c.ThresholdNS = t.AfterNS
+	}
+	return List{c}
+}
+
+// noFault returns a caveat if a fault of the plan never took effect.
+func (s Side) noFault() List {
+	for _, r := range s.Runs {
+		n, found := r.NoteOf(note.FaultNotStarted, note.FaultWithoutEffect)
+		if !found || r.Verdict.Failed() {
+			continue
+		}
+		c := Caveat{Kind: NoFault, Evidence: n}
+		if _, finite := r.Measure(metric.All, metric.Makespan); n.Kind == note.FaultNotStarted && !finite {
+			c.Advice = c.Advice.Set("duration", units.Duration(2*n.Args.Duration))
+			if r.Settings().WasGiven("requests") {
+				c.Advice = c.Advice.Omit("requests")
+			}
+		}
+		return List{c}
+	}
+	return nil
+}
+
+// freshKeys returns a caveat if many attempts abort, and their retries then draw other keys. That spares a protocol the
+// more conflicts, the sooner it aborts.
+func (s Side) freshKeys() List {
+	aborted, _ := metric.Mean(result.AbortRateMetric.Metric, s.Runs)
+	if s.Runs[0].Setting("fresh-keys") != "true" || aborted < runset.Contended {
+		return nil
+	}
+	return List{{Kind: FreshKeys, Value: aborted}}
 }
 
 // peak returns the caveats of a load that a search chose.
 func (s Side) peak() (all List) {
 	p := s.Runs[0].Peak
-	if p == nil || steady.Of(s.Runs...).Kind == steady.Unstable || s.Runs[0].Verdict.Failed() {
+	if p == nil || steady.Of(s.Runs...).Has(outcome.Unstable) || s.Runs[0].Verdict.Failed() {
 		return nil
 	}
 	condition, _ := peakload.ParseCondition(p.SubjectTo) // nil if it names a metric that this build lacks
@@ -103,4 +156,23 @@ func (s Side) peak() (all List) {
 		}
 	}
 	return all
+}
+
+// ForMeasurement replaces the advice to let a prediction extend itself, because a measurement has a fixed length.
+func ForMeasurement(caveats List, predicted []*result.Result) List {
+	const factor = 4
+	var longest time.Duration
+	for _, r := range predicted {
+		longest = max(longest, time.Duration(r.WarmupNS+r.WindowNS))
+	}
+	longer := note.Changes{}.Set("duration", units.Duration(max(factor*longest, time.Second).Round(time.Second)))
+	if predicted[0].Settings().Duration == 0 {
+		longer = longer.Omit("requests")
+	}
+	for i, c := range caveats {
+		if slices.ContainsFunc(c.Advice.List(), func(change note.Change) bool { return change.Setting == "extend" }) {
+			caveats[i].Advice = longer
+		}
+	}
+	return caveats
 }

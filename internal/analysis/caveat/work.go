@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
@@ -68,6 +69,8 @@ func rolledBack(_ *result.Result, k *result.Class) (part, whole uint64) {
 	return k.RolledBack, k.Committed + k.RolledBack
 }
 
+func endedByError(_ *result.Result, k *result.Class) (part, whole uint64) { return k.Errors, ended(k) }
+
 func ofCommits(r *result.Result, k *result.Class) (part, whole uint64) {
 	return k.Committed, r.Committed
 }
@@ -110,11 +113,19 @@ func (s Side) losses() (all List) {
 	}
 	for _, class := range classesOf(s) {
 		keepsAborting := slices.ContainsFunc(s.Runs[0].NeverCommitted(), func(k result.Class) bool { return class == "" || k.Name == class })
-		switch x := s.share(class, lost); {
+		x, errors := s.share(class, lost), s.share(class, endedByError).value()
+		if errors > 0 && errors+x.value() > outcome.MaxFailed {
+			first, _ := s.Runs[0].NoteOf(note.ScriptFailures)
+			all = append(all, Caveat{Kind: Errors, Group: class, Value: errors, Evidence: first})
+		}
+		switch {
 		case s.share(class, ofCommits).part == 0 && (keepsAborting || x.whole >= fewestRequests):
 			all = append(all, Caveat{Kind: MissingClass, Group: class, Detail: s.mainReason(class)})
 		case x.value() > runset.MaxExtraLoss:
-			all = append(all, Caveat{Kind: GivenUp, Group: class, Value: x.value(), Rejected: s.share(class, rejected).value(), Detail: s.mainReason(class)})
+			all = append(all, Caveat{
+				Kind: GivenUp, Group: class, Value: x.value(), Rejected: s.share(class, rejected).value(), Detail: s.mainReason(class),
+				Critical: class == "" && 2*x.part > x.whole && !result.HasDeadlines(s.Runs...),
+			})
 		}
 	}
 	return all
@@ -228,7 +239,7 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 	}
 	// A workload that drifts rolls back more in a longer run.
 	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
-	if _, drifts := note.Find(s.Runs[0].TypedNotes(), note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
+	if _, drifts := s.Runs[0].NoteOf(note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
 		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
 	}
 	return List{worst}

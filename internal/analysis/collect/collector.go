@@ -127,6 +127,7 @@ type abortedRequest struct {
 type classStats struct {
 	attemptStats
 	endings       [client.NumEndings]uint64
+	errors        uint64                    // the rollbacks that an error caused
 	overdue       [client.NumEndings]uint64 // the endings at or after the deadline
 	overdueOpen   uint64                    // the unfinished requests that are past their deadline
 	starved       uint64
@@ -348,7 +349,11 @@ func (s *classStats) requestEnded(r *client.RequestRecord, overdue bool) {
 		for p, d := range r.Parts {
 			s.parts[p] += d
 		}
-	case client.EndRolledBack, client.EndGivenUp:
+	case client.EndRolledBack:
+		if r.Error {
+			s.errors++
+		}
+	case client.EndGivenUp:
 	default:
 		panic("reports: unknown ending")
 	}

@@ -1,13 +1,12 @@
 package collect
 
 import (
-	"time"
-
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tally"
-	"interleave/internal/base/units"
+	"interleave/internal/base/names"
 	"interleave/internal/base/zones"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -44,7 +43,7 @@ func (c *Collector) summarize(all *classStats, now event.Time, open []Open) (*re
 		Digest: c.digest.sum(), Verdict: result.VerdictOK,
 		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
 		Committed: all.endings[client.EndCommitted], RolledBack: all.endings[client.EndRolledBack],
-		GivenUp: all.endings[client.EndGivenUp], TurnedAway: c.turnedAway,
+		GivenUp: all.endings[client.EndGivenUp], Errors: all.errors, TurnedAway: c.turnedAway,
 		Latency: all.latency.latencySummary(), AttemptLatency: c.lastAttempt.latencySummary(),
 		Breakdown: result.Breakdown(all.parts), Attempts: all.attempts.attemptsSummary(),
 		// Lock waits include those that ended in an abort, and those reported by WaitedForPlace.
@@ -73,12 +72,13 @@ func (c *Collector) summarize(all *classStats, now event.Time, open []Open) (*re
 		k := &c.cfg.Groups[i]
 		r.ClientGroups = append(r.ClientGroups, result.ClientGroup{
 			AheadFromNS: int64(k.From), AheadToNS: int64(k.To),
-			Class: c.groups[i].result(k.name()),
+			Class: c.groups[i].result(names.ClockRange(k.From, k.To)),
 		})
 	}
 	r.Zones = c.zoneResults()
 	c.starvation(r)
 	c.deadlines(r)
+	r.Failed = new(result.FailedMetric.Value(r, metric.All))
 	return r, steady.Backlog{Clients: c.cfg.Clients, OpenLoop: c.cfg.OpenLoop, Old: old, Growth: c.backlogGrowth()}
 }
 
@@ -96,20 +96,13 @@ func (c *Collector) total() *classStats {
 	return &all
 }
 
-// name returns the display name of the range.
-func (k *ClockRange) name() string {
-	if k.From == k.To {
-		return formatOffset(k.From)
-	}
-	return formatOffset(k.From) + " to " + formatOffset(k.To)
-}
-
 func (s *classStats) add(o *classStats) {
 	for i := range s.endings {
 		s.endings[i] += o.endings[i]
 		s.overdue[i] += o.overdue[i]
 	}
 	s.overdueOpen += o.overdueOpen
+	s.errors += o.errors
 	s.cutOff += o.cutOff
 	s.attemptStats.add(&o.attemptStats)
 	for i := range s.parts {
@@ -129,7 +122,7 @@ func (s *classStats) decided() uint64 { return s.finished - s.endings[client.End
 func (s *classStats) result(name string) result.Class {
 	return result.Class{
 		Name: name, Committed: s.endings[client.EndCommitted], RolledBack: s.endings[client.EndRolledBack],
-		GivenUp: s.endings[client.EndGivenUp], Unfinished: uint64(len(s.openAges)), Starved: s.starved,
+		GivenUp: s.endings[client.EndGivenUp], Unfinished: uint64(len(s.openAges)), Starved: s.starved, Errors: s.errors,
 		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.decided()),
 		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.committedOps, s.endings[client.EndCommitted]),
 		Attempts: s.attempts.attemptsSummary(), Latency: s.latency.latencySummary(),
@@ -256,9 +249,4 @@ func defineReasons(r *result.Result, aborts tally.Aborts) {
 		}
 		r.ReasonHelp[c.Reason.String()] = c.Reason.Help()
 	}
-}
-
-// formatOffset formats a clock offset with its sign.
-func formatOffset(d time.Duration) string {
-	return units.Signed(float64(d), units.Time(int64(d.Abs())))
 }

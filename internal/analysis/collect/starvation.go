@@ -119,7 +119,7 @@ func (c *Collector) starvation(r *result.Result) {
 	if c.cfg.Thresholds == nil {
 		return
 	}
-	r.Starvation, r.Overloaded = c.withCause(all), 2*all.OverThreshold > r.Requests()
+	r.Starvation = c.withCause(all)
 	r.Late = new(stats.Ratio(all.Late, r.Requests()))
 	for i, t := range c.cfg.Thresholds {
 		r.Classes[i].Starvation = c.withCause(c.classes[i].starvation)

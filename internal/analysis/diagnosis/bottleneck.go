@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -138,15 +137,15 @@ func (r *run) share(parts ...wire.Part) (sum float64) {
 // fallingBehind names the kind of device whose queue of background work has grown throughout the run. It returns nil
 // if no device is that far behind. No request waits for background work, so the measured throughput can be far
 // higher than the device can sustain.
-func (r *run) fallingBehind() message.Message {
+func (r *run) fallingBehind() string {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for _, n := range r.Load.Nodes {
 		if n.CPUBacklog > limit {
-			return message.Sprintf("CPUs (%v)", message.Setting(cmp.Or(when(n.Group.CPUs > 0, "shared-cpus"), "cpus")))
+			return "CPUs"
 		}
 		if n.DiskBacklog > limit {
-			return message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io"))
+			return "data disks"
 		}
 	}
-	return nil
+	return ""
 }

@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/steady"
-	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/txnproto/client"
@@ -24,9 +23,7 @@ func (r *run) noteRunLength() {
 	if r.Settings.Rate > 0 {
 		finished.Gap = max(finished.Gap, time.Duration(float64(time.Second)/r.Settings.Rate))
 	}
-	if resource := r.fallingBehind(); resource != nil {
-		finished.FallingBehind = r.text(message.Sprintf("unstable: background writes fall ever further behind, so the %v cannot sustain this throughput", resource))
-	}
+	finished.FallingBehind = r.fallingBehind()
 	finished.Assess(res)
 	if n := r.result.TurnedAway; n > 0 {
 		r.note(note.ArrivalsRejected, note.Args{

@@ -85,6 +85,7 @@ func TestUnsteady(t *testing.T) {
 
 func TestIncompleteMeasurements(t *testing.T) {
 	threshold(t, "latency drifts", 0, 1, func(r *run, rate float64) {
+		r.Plan.Former = true
 		r.Plan.OpenLoop, r.result.Confidence.Batches = rate > 0, 20
 		r.result.Confidence.Withdraw()
 	})

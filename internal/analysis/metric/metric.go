@@ -24,6 +24,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
@@ -113,8 +114,8 @@ func (m Metric) PerCommit() Metric {
 type Run interface {
 	// Measure returns the metric with the given name in CSV, for a class or for All.
 	Measure(class, name string) (value float64, defined bool)
-	// OverloadHidesStarvation reports whether the run meets no upper bound on starvation.
-	OverloadHidesStarvation() bool
+	// Hides returns the symptom by which the run meets no upper bound on a metric, or 0.
+	Hides(Metric) outcome.Outcome
 }
 
 // CheckClass returns an error unless the metric's class is All or one of classes. In a run with home regions,

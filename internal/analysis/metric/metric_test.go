@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/reports/result"
 )
 
@@ -80,7 +81,12 @@ func TestErrors(t *testing.T) {
 
 type values map[string]float64
 
-func (v values) OverloadHidesStarvation() bool { return v["all.late"] > 0.5 }
+func (v values) Hides(m metric.Metric) outcome.Outcome {
+	if m.CountsStarved() && v["all.late"] > 0.5 {
+		return outcome.MostlyLate
+	}
+	return 0
+}
 
 func (v values) Measure(class, name string) (float64, bool) {
 	x, ok := v[class+"."+name]

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/units"
@@ -78,4 +79,17 @@ func (m Metric) FormatUndefined() string {
 		commits += " of " + m.Class
 	}
 	return "undefined (a run needs " + units.Count(m.MinCommits()) + commits + ")"
+}
+
+// Tail returns the share of the requests on which a latency says nothing. The mean counts as the median, and the maximum as p99.
+func (m Metric) Tail() (share float64, isLatency bool) {
+	switch m.Name {
+	case Latency("mean").Name:
+		return 0.5, true
+	case Latency("max").Name:
+		return outcome.MaxFailed, true
+	default:
+		p, ok := ParsePercentile(m.Name)
+		return (100 - p) / 100, ok
+	}
 }

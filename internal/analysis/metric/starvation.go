@@ -17,12 +17,16 @@ const StarvationRounds = 5
 // all are younger, they end long before they would starve.
 const AgesPerRun = 3
 
-// The names of the metrics that count starved or late requests.
+// ConclusiveRounds is the number of requests per client after which ageing requests count as stuck.
+const ConclusiveRounds = 400
+
+// The names of the metrics that count starved, late or failed requests.
 const (
 	Starved      = "starved"
 	StarvedWorst = "starved_worst"
 	StarvedCount = "starved_count"
 	Late         = "late"
+	Failed       = "failed"
 )
 
 // CountsStarved reports whether m is the share or the number of starved requests.
@@ -31,19 +35,9 @@ func (m Metric) CountsStarved() bool {
 	return name == Starved || name == StarvedWorst || name == StarvedCount
 }
 
-// HiddenByOverload reports whether m understates the delays in any of the runs: it counts starved requests, and most
-// requests are late. Nobody starves if all wait equally long, but such a run meets no upper bound on m. Nor does it
-// meet one on a percentile of latency that lies among the requests that it has given up under a deadline.
+// HiddenByOverload reports whether any of the runs meets no upper bound on m; see Run.Hides.
 func HiddenByOverload[R Run](m Metric, runs ...R) bool {
-	if p, ok := ParsePercentile(m.Name); ok {
-		return slices.ContainsFunc(runs, func(r R) bool {
-			_, hasDeadline := r.Measure(m.Class, Missed)
-			givenUp, _ := r.Measure(m.Class, "given_up")
-			committed, _ := r.Measure(m.Class, "committed")
-			return hasDeadline && givenUp*p > committed*(100-p)
-		})
-	}
-	return m.CountsStarved() && slices.ContainsFunc(runs, R.OverloadHidesStarvation)
+	return slices.ContainsFunc(runs, func(r R) bool { return r.Hides(m) != 0 })
 }
 
 // FailsByOverload reports whether c is an upper bound that the runs miss whatever their value; see HiddenByOverload.

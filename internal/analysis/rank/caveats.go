@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
@@ -36,6 +37,11 @@ func (s Standing) Caveats(family int) caveat.List {
 		all = append(all, caveat.OfPolicies(s.Leaders[i].side(), sidesOf(s.Others))...)
 		all = append(all, caveat.OfLatches(s.Leaders[i].side(), sidesOf(s.Others))...)
 	}
+	for i, c := range all {
+		if c.Kind == caveat.Unstable && s.Outcome == Unranked && family == 1 { // no valid value is left
+			all[i].Critical = true
+		}
+	}
 	compared := family > 1 || len(s.Variants) > 1
 	for _, v := range s.InRankOrder() {
 		if compared && len(v.Runs) == 1 && v.faulted() {
@@ -48,7 +54,11 @@ func (s Standing) Caveats(family int) caveat.List {
 func caveatsAmong(variants []Variant) (all caveat.List) {
 	for i := range variants {
 		v := &variants[i]
-		all = append(all, caveat.Of(v.side())...)
+		for _, c := range caveat.Of(v.side()) {
+			cause := map[caveat.Kind]outcome.Outcome{caveat.Overloaded: outcome.Overloaded, caveat.GivenUp: outcome.FailedRequests}[c.Kind]
+			c.Critical = c.Critical || v.Ranked() && v.FlatteredBy().Has(cause)
+			all = append(all, c)
+		}
 		if v.Exclusion() == Undefined {
 			all = append(all, caveat.Caveat{Kind: caveat.Undefined, Side: v.PlainName, Metric: v.By.Metric().String()})
 		}
@@ -63,6 +73,14 @@ func caveatsAmong(variants []Variant) (all caveat.List) {
 		}
 	}
 	return all
+}
+
+// FlatteredBy returns the symptoms that make v's value look better than its runs are.
+func (v *Variant) FlatteredBy() (symptoms outcome.Outcome) {
+	for _, r := range v.Runs {
+		symptoms |= r.Hides(v.By.Metric())
+	}
+	return symptoms
 }
 
 func (v *Variant) side() caveat.Side { return caveat.Side{Name: v.PlainName, Runs: v.Runs} }

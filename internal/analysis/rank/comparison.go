@@ -153,6 +153,10 @@ func (c *Comparison) Faulted() bool {
 	return slices.ContainsFunc(c.Configurations, Configuration.faulted)
 }
 
+// JudgedByFaults reports whether availability takes the place of the ranking. Outages distort the throughput, and a
+// single run with faults has no confidence interval.
+func (c *Comparison) JudgedByFaults() bool { return c.Faulted() && c.By.Default() }
+
 // Passed reports whether every run is present, had its history checked, and passed.
 func (c *Comparison) Passed() bool {
 	return c.Interrupted == nil && !slices.ContainsFunc(c.Results, func(r *result.Result) bool {

@@ -5,7 +5,22 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/note"
+	"interleave/reports/result"
 )
+
+// SeverityOf returns the severity that a note has in this comparison.
+func (c *Comparison) SeverityOf(n note.Note) note.Severity {
+	withoutPeak := func(r *result.Result) bool { return r.Peak == nil }
+	switch {
+	case n.Kind == note.DesignDeparture && c.DependsOn(n):
+		return note.SeverityWarning
+	case n.Category == note.Bottleneck && !slices.ContainsFunc(c.Results, withoutPeak), // a peak is meant to reach a limit
+		n.Kind == note.AdmissionSaturated && slices.Contains(c.Swept, "mpl"): // the sweep shows what the limit costs
+		return note.SeverityInfo
+	default:
+		return note.SeverityOf(n)
+	}
+}
 
 // DependsOn reports whether the ranking of some configuration could differ without a departure from a published design.
 // That cannot be ruled out if its effect is unknown. An advantage matters unless all rivals beat the protocol anyway. A

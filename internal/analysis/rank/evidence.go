@@ -2,8 +2,8 @@ package rank
 
 import (
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
 
@@ -12,7 +12,7 @@ import (
 
 // TooShort reports whether v is ranked, but has a run that is too short to tell whether it is stable. Its value then
 // has no confidence interval.
-func (v *Variant) TooShort() bool { return v.Ranked() && v.State().Kind == steady.TooShort }
+func (v *Variant) TooShort() bool { return v.Ranked() && v.State().Has(outcome.TooShort) }
 
 // LacksSamples reports whether v would be a contender, but has a run that is too short to give its percentile or its
 // starved share. Its value could then be anything.

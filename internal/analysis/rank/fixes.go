@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/analysis/steady"
+	"interleave/internal/analysis/outcome"
 	"interleave/reports/result"
 )
 
@@ -28,11 +28,11 @@ const (
 // of the results (see tierOf) and then by throughput, except that the recommended fix is first. deadlocking
 // names the fixes that can deadlock.
 func Fixes(all []Fix, deadlocking []string) []Fix {
-	return rankFixes(all, deadlocking, steady.TooShort)
+	return rankFixes(all, deadlocking, outcome.Unstable|outcome.TooShort)
 }
 
-// rankFixes is like Fixes. Runs of the kind unstable, or of a worse one, count as unstable.
-func rankFixes(all []Fix, deadlocking []string, unstable steady.Kind) []Fix {
+// rankFixes is like Fixes. Runs with the given symptoms count as unstable.
+func rankFixes(all []Fix, deadlocking []string, unstable outcome.Outcome) []Fix {
 	baseline, listed := all[0], all
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(x, y Fix) int {
@@ -67,7 +67,7 @@ func rankFixes(all []Fix, deadlocking []string, unstable steady.Kind) []Fix {
 // UndecidedFix returns the name of the fix that Fixes would recommend instead if the runs that are too short proved
 // stable, or "" if the recommendation does not depend on them.
 func UndecidedFix(all []Fix, deadlocking []string) string {
-	if name := rankFixes(all, deadlocking, steady.Unstable)[0].Name; name != Fixes(all, deadlocking)[0].Name {
+	if name := rankFixes(all, deadlocking, outcome.Unstable)[0].Name; name != Fixes(all, deadlocking)[0].Name {
 		return name
 	}
 	return ""
@@ -85,11 +85,11 @@ func withoutDeadlocks(all []Fix, deadlocking []string) []Fix {
 }
 
 // tierOf classifies a fix by the reliability of its result; 0 is the most reliable.
-func tierOf(c, baseline Fix, unstable steady.Kind) int {
+func tierOf(c, baseline Fix, unstable outcome.Outcome) int {
 	switch {
 	case !c.Right:
 		return 3
-	case steady.Of(c.Result).Kind >= unstable:
+	case c.Result.Outcome().Has(unstable):
 		return 2
 	case Approximates(c, baseline):
 		return 1

@@ -18,7 +18,7 @@ func (conf *Configuration) LatencyBound() bool {
 func (v *Variant) latencyBound() bool {
 	r := v.Runs[0]
 	closedLoop := r.Settings().Rate == 0 && r.Settings().PerClient == 0 && r.Unfinished > 0 // a finite workload finishes
-	if !closedLoop || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
+	if !closedLoop || r.Committed == 0 || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}
 	if r.Settings().DedicatedClients {

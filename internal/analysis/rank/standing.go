@@ -81,6 +81,9 @@ func (s Standing) Best() string {
 	return s.Leaders[0].Name
 }
 
+// LeadersDiffer reports whether the values of the leaders differ more than negligibly. REQUIRES: the outcome is Decided.
+func (s Standing) LeadersDiffer() bool { return s.Leaders[0].Differs(&s.Leaders[len(s.Leaders)-1]) }
+
 // Mark is the place of a variant in a standing.
 type Mark string
 

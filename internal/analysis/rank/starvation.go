@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
@@ -99,23 +100,13 @@ func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration)
 	return worst, in
 }
 
-// Overload is a variant under which most requests are late, in at least one run.
-type Overload struct {
-	Configuration *Configuration
-	Variant       *Variant
-	Late          float64 // the late share, as a mean over the seeds
-}
-
-// Overloads returns the overloaded variants of all configurations, with the largest late share first.
-func (c *Comparison) Overloads() (all []Overload) {
-	for i := range c.Configurations {
-		conf := &c.Configurations[i]
-		for j := range conf.Variants {
-			if v := &conf.Variants[j]; slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Overloaded }) {
-				all = append(all, Overload{conf, v, v.OverSeeds(&result.LateMetric, metric.All).Mean})
-			}
+// Unremarkable reports whether a caveat already states a victim, or its share is negligible and not what is ranked.
+func (v Victim) Unremarkable() bool {
+	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
+		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && Negligible(metric.Share, c.Value, v.Share)
+		if statesAll && (c.Group == "" || c.Group == v.Class) {
+			return true
 		}
 	}
-	slices.SortStableFunc(all, func(x, y Overload) int { return cmp.Compare(y.Late, x.Late) })
-	return all
+	return v.Share <= NegligibleShare && !v.Unbounded && !v.Variant.By.Metric().CountsStarved()
 }

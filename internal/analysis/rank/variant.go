@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/steady"
@@ -129,7 +130,7 @@ const (
 // Exclusion returns the reason why v is not ranked, if there is one.
 func (v *Variant) Exclusion() Exclusion {
 	switch state := v.State(); {
-	case state.Kind == steady.Unstable:
+	case state.Has(outcome.Unstable):
 		return Collapsed
 	case v.Runs[0].Peak != nil && v.Runs[0].Peak.Shape == result.PeakNone:
 		return NoPeak

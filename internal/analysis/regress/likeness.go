@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/reports/result"
 )
 
 // The names of the two sides in caveats.
@@ -61,6 +62,12 @@ func (r *ChangedConfiguration) caveatOf(side string, kinds ...caveat.Kind) (cave
 		}
 	}
 	return caveat.Caveat{}, false
+}
+
+// Old returns the runs of the baseline.
+func (r *ChangedConfiguration) Old() []*result.Result {
+	old, _ := sides(r.pairs)
+	return old
 }
 
 // Repaired reports whether the new side completes requests that the old one lost.

@@ -2,6 +2,7 @@ package runset
 
 import (
 	"slices"
+	"time"
 
 	"interleave/internal/base/note"
 	"interleave/reports/result"
@@ -40,4 +41,20 @@ func Bottlenecked(r *result.Result) bool {
 	return slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
 		return n.Category == note.Bottleneck && !slices.Contains(relieved, n.Kind)
 	})
+}
+
+// Saturated reports whether a station is busy enough to limit throughput.
+func Saturated(s *result.Station) bool { return s.Utilisation >= note.Saturated }
+
+// MostlyBacksOff reports whether backoff is over half of the latency of a class.
+func MostlyBacksOff(k *result.Class) bool { return k.Breakdown.Share(wire.PartBackoff) > 0.5 }
+
+// DeadlockLimit returns an admission limit that would reduce the deadlocks of a class, or 0 if the run has a limit or too
+// little concurrency for one.
+func DeadlockLimit(r *result.Result, k *result.Class) int {
+	running := r.AttemptsPerS * time.Duration(k.AttemptMean).Seconds() // by Little's law
+	if r.Settings().MPL > 0 || running < 4 {
+		return 0
+	}
+	return min(max(2, int(running/4)), 8)
 }

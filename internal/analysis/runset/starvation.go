@@ -154,3 +154,22 @@ func CommandWithRule(r *result.Result) string {
 	}
 	return shell.ParseCommand(r.Command).With("starvation-rule", result.RuleOvertaken).String()
 }
+
+// UnequalThresholds returns the range of the starvation threshold of a class, if it spans over a factor of two and some
+// requests are late. For metric.All, it tries each class.
+func UnequalThresholds(class string, runs []*result.Result) (lowNS, highNS int64, found bool) {
+	for _, first := range runs[0].Classes {
+		var all []int64
+		var late uint64
+		for _, r := range runs {
+			if k := r.Class(first.Name); k != nil && k.Starvation != nil && k.Starvation.Threshold != nil && r.Settings().StarvationAfter == 0 {
+				all = append(all, k.Starvation.Threshold.AfterNS)
+				late += k.Starvation.OverThreshold
+			}
+		}
+		if (class == metric.All || class == first.Name) && late > 0 && slices.Max(all) > 2*slices.Min(all) {
+			return slices.Min(all), slices.Max(all), true
+		}
+	}
+	return 0, 0, false
+}

@@ -3,8 +3,8 @@ package steady
 import (
 	"time"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
-	"interleave/internal/base/units"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
@@ -30,7 +30,7 @@ type Finished struct {
 	// Disturbed says that the run is not meant to reach a steady state, because of a finite workload, a fault or a
 	// failover.
 	Disturbed bool
-	// FallingBehind says which background work cannot keep up, or is "".
+	// FallingBehind names the resource that cannot keep up with background writes, or is "".
 	FallingBehind string
 	// Gap is the expected time between two commits of a client, or two arrivals, without contention.
 	Gap time.Duration
@@ -48,15 +48,14 @@ func (f *Finished) Assess(r *result.Result) {
 	case r.Verdict == result.VerdictCutShort:
 	case r.Verdict.Failed():
 		r.MarkUnsteady("the run ended with the verdict " + string(r.Verdict))
-		r.Overloaded = r.Overloaded && r.Committed > 0
 	case f.Disturbed:
 		r.Unsteady, r.Unstable = "", false
 	case f.FallingBehind != "":
-		r.MarkUnsteady(f.FallingBehind)
+		r.MarkUnsteady(note.FallingBehind(f.FallingBehind))
 		r.Unstable = true
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
 	case f.Plan.latencyDrifts(&f.Snapshot) && !r.Unstable && longerHelps:
-		n := note.Unsteady.With(note.Args{Detail: "latency still drifts, so a queue is at or near its capacity", Changes: a.orAutomatic(note.Changes{})})
+		n := note.Unsteady.With(note.Args{Detail: note.DriftingLatency, Changes: a.orAutomatic(note.Changes{})})
 		r.MarkUnsteady(n.Text)
 		r.AddNotes(n)
 	case r.Unsteady != "":
@@ -68,6 +67,7 @@ func (f *Finished) Assess(r *result.Result) {
 			f.noteBeforeStart(r, a)
 		}
 	}
+	r.StoreOutcome()
 	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
 		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits()}))
 	}
@@ -91,10 +91,10 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 	args, open := note.Args{Detail: r.Unsteady}, f.Plan.OpenLoop
 	a.age = max(a.age, time.Duration(r.OldestNS)) // the open requests are still getting older, so their mean age is an underestimate
 	switch {
-	case kindOf(r) == TooShort && len(r.NeverCommitted()) == 0 && !open:
-		args.Detail = "too short to tell whether it is stable (oldest unfinished request: " + units.Time(r.OldestNS) + ")"
+	case r.Outcome().Has(outcome.TooShort) && len(r.NeverCommitted()) == 0 && !open:
+		args.Detail = note.Ageing(r.OldestNS)
 		args.Changes = a.steady(0)
-	case kindOf(r) == TooShort && len(r.NeverCommitted()) == 0:
+	case r.Outcome().Has(outcome.TooShort) && len(r.NeverCommitted()) == 0:
 		args.Changes = a.orAutomatic(note.Changes{})
 	case r.Unstable, len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case f.Snapshot.Window.Transient.Length > 0: // it is in the first half of the window, so this warm-up covers it
@@ -130,7 +130,7 @@ func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 		r.AddNotes(note.RareClass.With(note.Args{
 			Subject: r.Classes[rare].Name, Count: n, Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
 		}))
-	case f.Plan.OpenLoop && c.Batches > 0 && !c.LatencyNS.Known():
+	case f.Plan.Former && f.Plan.OpenLoop && c.Batches > 0 && !c.LatencyNS.Known(): // that rule lacks Plan.latencyDrifts
 		r.AddNotes(note.LatencyDrifts.Note()) // no advice: an open loop at capacity never settles
 	}
 }

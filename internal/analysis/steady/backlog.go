@@ -3,7 +3,8 @@ package steady
 import (
 	"math"
 
-	"interleave/internal/base/units"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
 
@@ -23,30 +24,18 @@ const maxBacklogGrowth = 0.25
 
 // Mark marks a simulated or measured run whose window shows that it is not in steady state.
 func Mark(r *result.Result, b Backlog, throughput Transient) {
-	backlog := units.Quantity(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + units.Time(r.OldestNS) + ")"
-	switch {
-	case len(r.NeverCommitted()) > 0:
-		backlog += "; some keep aborting"
-	case b.OpenLoop:
-		backlog += "; the arrival rate exceeds the completion rate"
-	default:
-		backlog += ", which biases results towards fast requests"
-	}
-	if r.Unstable = b.grows(r); r.Unstable {
-		r.MarkUnsteady("unstable, with a growing backlog: " + backlog)
-		return
-	}
-	if r.Confidence.Batches == 0 {
-		return
-	}
+	backlog := note.Backlog{Unfinished: r.Unfinished, OldestNS: r.OldestNS, Grows: b.grows(r), KeepAborting: len(r.NeverCommitted()) > 0, OpenLoop: b.OpenLoop}
+	r.Unstable = backlog.Grows
 	switch t := throughput; {
-	case b.Growth > maxBacklogGrowth:
-		r.MarkUnsteady(backlog)
+	case backlog.Grows, b.Growth > maxBacklogGrowth && r.Confidence.Batches > 0:
+		r.MarkUnsteady(backlog.String())
+	case r.Confidence.Batches == 0:
 	case t.Length > 0:
-		r.MarkUnsteady("throughput is " + units.Rate(t.Before) + " txn/s for the first " + units.Time(int64(t.Length)) + ", then " + units.Rate(t.After) + " txn/s")
+		r.MarkUnsteady(note.Transient(t.Length, t.Before, t.After))
 	case r.Confidence.Throughput.Half >= r.Confidence.Throughput.Mean:
 		r.Confidence.Withdraw() // the interval would include a negative throughput
 	}
+	r.StoreOutcome()
 }
 
 // grows reports whether old requests accumulated over the window.
@@ -54,7 +43,7 @@ func (b Backlog) grows(r *result.Result) bool {
 	const (
 		// In a short run, the backlog ages even if the system is stable. A run is long enough to be called
 		// unstable after fewRounds requests per client if the growth exceeds maxBacklogGrowth, or after
-		// conclusiveRounds if stuckShare of the clients are stuck for the whole window.
+		// metric.ConclusiveRounds if stuckShare of the clients are stuck for the whole window.
 		fewRounds  = 20
 		stuckShare = 0.05
 		// fullQueue is a number of queued requests per session. A run that rejects arrivals is unstable if its
@@ -76,7 +65,7 @@ func (b Backlog) grows(r *result.Result) bool {
 	}
 	clients = max(clients, r.Unfinished) // each request in a retry buffer ages like a client's own
 	return old > 0 && (growth > maxBacklogGrowth && (ended >= fewRounds*clients || r.OldestNS > r.WindowNS && growth > 2*maxBacklogGrowth) ||
-		growth > stuckShare && r.OldestNS > r.WindowNS && ended >= conclusiveRounds*clients)
+		growth > stuckShare && r.OldestNS > r.WindowNS && ended >= metric.ConclusiveRounds*clients)
 }
 
 // unbounded counts the unfinished requests whose age no deadline limits. The others cannot accumulate, however many they are.

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 )
@@ -152,7 +153,7 @@ func TestRemedy(t *testing.T) {
 	} {
 		r := &result.Result{Verdict: result.VerdictOK, Committed: 1000, WarmupNS: 100e6, WindowNS: 1e9}
 		f := Finished{Plan: automatic(change), Snapshot: Snapshot{Elapsed: 1100 * ms, MeanAge: 500 * ms, Window: Window{Length: time.Second}}}
-		if f.Assess(r); Of(r).Kind != ShortWindow || Of(r).Remedy.String() != want {
+		if f.Assess(r); !Of(r).Has(outcome.ShortWindow) || Of(r).Remedy.String() != want {
 			t.Errorf("notes %q, want the remedy %s", r.Notes, want)
 		}
 	}

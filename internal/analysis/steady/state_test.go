@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -31,28 +32,28 @@ func runOf(letter rune) *result.Result {
 func TestStateOfSeeds(t *testing.T) {
 	for _, c := range []struct {
 		seeds     string
-		kind      Kind
+		kind      outcome.Outcome
 		evidence  int
 		sustained bool
 	}{
-		{"", Steady, -1, true},
-		{".", Steady, -1, true},
-		{".w.", Steady, -1, true},
-		{".w", ShortWindow, 1, true},
-		{"u..", Steady, -1, true},
-		{"uw.", ShortWindow, 1, true},
-		{"wuu.", Unsteady, 1, true},
-		{"uu.t.", TooShort, 3, false},
-		{"t..XX", Unstable, 3, false},
-		{"..S", Unstable, 2, false},
-		{".F", Steady, -1, false},
+		{"", 0, -1, true},
+		{".", 0, -1, true},
+		{".w.", 0, -1, true},
+		{".w", outcome.ShortWindow, 1, true},
+		{"u..", 0, -1, true},
+		{"uw.", outcome.ShortWindow, 1, true},
+		{"wuu.", outcome.Trend, 1, true},
+		{"uu.t.", outcome.TooShort, 3, false},
+		{"t..XX", outcome.GrowingBacklog, 3, false},
+		{"..S", outcome.NoProgress, 2, false},
+		{".F", 0, -1, false},
 	} {
 		var runs []*result.Result
 		for _, letter := range c.seeds {
 			runs = append(runs, runOf(letter))
 		}
 		s := Of(runs...)
-		if s.Kind != c.kind || s.Sustained() != c.sustained || slices.Index(runs, s.Evidence) != c.evidence {
+		if s.Outcome&Steadiness != c.kind || s.Sustained() != c.sustained || slices.Index(runs, s.Evidence) != c.evidence {
 			t.Errorf("%q: got %+v", c.seeds, s)
 		}
 	}
@@ -124,10 +125,10 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 			Committed: 400, Unfinished: 10, WindowNS: 100, OldestNS: 26,
 		}
 		c.change(r)
-		if s := Of(&result.Result{}, r, &result.Result{}); (s.Kind == TooShort) != c.want || !s.BacklogGrows() || s.Evidence != r {
+		if s := Of(&result.Result{}, r, &result.Result{}); s.Has(outcome.TooShort) != c.want || !s.BacklogGrows() || s.Evidence != r {
 			t.Errorf("%s: got %+v", c.name, s)
 		}
-		if r.Unstable = false; Of(r).Kind == TooShort {
+		if r.Unstable = false; Of(r).Has(outcome.TooShort) {
 			t.Errorf("%s: a stable run is too short", c.name)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // A change is one way in which the results of a release differ from those of the release before it. It has one of
-// convert, added, redefined, correctedIntervals and correctedFields.
+// convert, added, redefined, correctedValues, correctedIntervals and correctedFields.
 type change struct {
 	release string // the major and minor version that made the change
 
@@ -30,6 +30,8 @@ type change struct {
 	// measurements names the redefined fields for the user. It is "" if they are not worth a mention.
 	measurements string
 
+	// correctedValues are the metrics that are now derived differently from the same stored fields.
+	correctedValues []string
 	// correctedIntervals are the metrics whose confidence interval over seeds is now computed differently.
 	correctedIntervals []string
 	// ofDifferences says that the correction is to the paired differences of these metrics, and not to their means.
@@ -96,9 +98,12 @@ var changes = []change{
 	{release: "0.10", added: copyVerdict},
 	{release: "0.10", redefined: copyLoweredThresholds, measurements: "the starvation thresholds"},
 	{release: "0.10", search: "tuning", correctedFields: []string{"caveats*", "best.status", "best.reason"}},
-	{release: "0.10", search: "sensitivity", correctedFields: []string{"questions.caveats*"}},
+	{release: "0.10", search: "sensitivity", correctedFields: []string{"questions.caveats*", "*.reason"}},
 	{release: "0.10", added: field(func(r *result.Result) *[]string { return &r.Resources.LatchedSteps })},
 	{release: "0.10", added: field(func(r *result.Result) *int64 { return &r.Resources.LatchWaitNS })},
+	{release: "0.10", added: copyFailed},
+	{release: "0.10", redefined: deriveFlags, measurements: "the flags unstable and overloaded"}, // after all rows that change their evidence
+	{release: "0.10", correctedValues: []string{"unsteady", "unstable", "overloaded"}},
 }
 
 // RankedByMix reports whether r is from the release in which the mix of dedicated clients could keep a protocol from

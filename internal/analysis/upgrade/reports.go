@@ -41,8 +41,8 @@ func (d *reportDiff) agree(field string, stored, now any) bool {
 	case map[string]any:
 		if fields, ok := now.(map[string]any); ok {
 			return !slices.ContainsFunc(slices.Sorted(maps.Keys(stored)), func(key string) bool {
-				// A command names a former default once that has changed, and the facts are only a description.
-				return key != "version" && key != "command" && key != "facts" && !d.agree(field+"."+key, stored[key], fields[key])
+				// A command names a former default once that has changed, and the facts and the evidence are only descriptions.
+				return key != "version" && key != "command" && key != "facts" && key != "evidence" && !d.agree(field+"."+key, stored[key], fields[key])
 			})
 		}
 	case []any:

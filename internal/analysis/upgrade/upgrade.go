@@ -8,7 +8,7 @@
 // does not apply, and [Comparable] keeps it out of a verification.
 //
 // The defaults of each release are in sim/spec/releases.go. Notes that were stored only as text are recovered by
-// note.Decode, which also serves other modules, and runtext/retirednotes.go has the kinds that no run reports any more.
+// note.Decode, which also serves other modules, and findings/retirednotes.go has the kinds that no run reports any more.
 package upgrade
 
 import (
@@ -65,6 +65,11 @@ func Comparable(stored, repeated *result.Result) (*result.Result, []Redefinition
 		}
 	}
 	return r, redefinitions, nil
+}
+
+// ValueCorrected reports whether a metric was corrected after the given version.
+func ValueCorrected(metric, version string) bool {
+	return slices.ContainsFunc(changes, func(c change) bool { return slices.Contains(c.correctedValues, metric) && c.isAfter(version) })
 }
 
 // IntervalCorrected reports whether the confidence interval of a metric over seeds was corrected after the given

@@ -60,9 +60,8 @@ const (
 // Category groups kinds by how reports treat them.
 type Category string
 
-// The categories. Of the first two, a summary shows only the first note, and --details shows all. Of the
-// others it shows every note, and merges equal notes of several runs. Their texts must therefore depend on
-// settings, and not on measurements.
+// The categories. Of the first two, a summary shows one note of each kind. Of the others it shows every note, and merges
+// equal notes of several runs. Their texts must therefore depend on settings, and not on measurements.
 const (
 	Remark         Category = "remark"      // about one run
 	ProtocolRemark Category = "protocol"    // about every run of the protocol that it names

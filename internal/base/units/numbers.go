@@ -112,3 +112,28 @@ func Factor(x float64) string {
 
 // Visible reports whether a share is large enough to be formatted with digits of its own, and not as "<0.1%".
 func Visible(x float64) bool { return math.Abs(x) >= 0.001 }
+
+// Exact formats a number with the fewest digits that preserve it. A whole number has no exponent.
+func Exact(x float64) string {
+	if x == math.Trunc(x) && math.Abs(x) < 1e15 {
+		return strconv.FormatFloat(x, 'f', 0, 64)
+	}
+	return strconv.FormatFloat(x, 'g', -1, 64)
+}
+
+// Times formats a ratio that is known only between 1/limit and limit: "0.95×", "12×" or "≥100×".
+func Times(x, limit float64) string {
+	switch {
+	case x >= limit:
+		return "≥" + Exact(limit) + "×"
+	case x <= 1/limit:
+		return "≤" + Exact(1/limit) + "×"
+	case x >= 10:
+		return strconv.FormatFloat(x, 'f', 0, 64) + "×"
+	default:
+		return strconv.FormatFloat(x, 'f', 2, 64) + "×"
+	}
+}
+
+// HasDecimals reports whether Rate formats a value with decimals.
+func HasDecimals(rate float64) bool { return rate < 100 }

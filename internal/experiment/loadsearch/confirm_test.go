@@ -89,3 +89,15 @@ func TestRunsOfTheConfirmation(t *testing.T) {
 		}
 	}
 }
+
+func TestInterruptedConfirmation(t *testing.T) {
+	l, _ := confirmed(t, "clients 1000", proportional)
+	if l.Outcome().Provisional {
+		t.Error("the finished search is provisional")
+	}
+	first := l.confirmation.curve[0]
+	first.results = first.results[:firstSeeds]
+	if limit := l.Outcome(); limit.Carried != 1000 || limit.Passed != 1007 || limit.Confirmed != nil || !limit.Provisional {
+		t.Errorf("got %+v, want the unconfirmed boundary", limit)
+	}
+}

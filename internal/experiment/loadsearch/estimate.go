@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
@@ -52,14 +53,14 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	e.throughput, e.stdErr = throughputOf(p.results)
 	_, resource := bottleneckOf(p.results)
 	e.saturated = resource != ""
-	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool { return steady.Of(r).Kind == steady.ShortWindow })
+	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool { return steady.Of(r).Has(outcome.ShortWindow) })
 	e.backingOff = meanOf(p.results, func(r *result.Result) float64 { return r.Breakdown.Share(wire.PartBackoff) }) > backoffShare
 	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
 	switch state := steady.Under(condition, p.results...); {
 	case state.Failure != nil:
 		e.excluded = result.LoadFailed
 	case !state.Sustained(): // With a deadline, more clients could otherwise raise goodput by abandoning all but the easy requests.
-		e.excluded, e.undecided = result.LoadUnstable, state.Kind == steady.TooShort
+		e.excluded, e.undecided = result.LoadUnstable, state.Has(outcome.TooShort)
 	default:
 		for _, c := range condition {
 			holds, borderline := test(c, p.results)

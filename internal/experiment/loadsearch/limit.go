@@ -78,10 +78,19 @@ func (l *Limit) Tried() []*reports.Result {
 
 // Outcome returns the limit, as far as it is known.
 func (l *Limit) Outcome() reports.Limit {
-	if l.confirmation == nil || len(l.confirmation.curve) == 0 {
-		return l.boundary()
+	limit, c := l.boundary(), l.confirmation
+	if c != nil && len(c.curve) > 0 {
+		limit = c.outcome()
 	}
-	return l.confirmation.outcome()
+	limit.Provisional = limit.Confirmed == nil && (l.probes() != nil || c != nil && c.probes() != nil)
+	if limit.Provisional { // The given seeds show a load below the lowest that has failed on any.
+		for _, p := range l.curve {
+			if p.load < limit.Passed {
+				limit.Carried, limit.At = p.load, p.results
+			}
+		}
+	}
+	return limit
 }
 
 // boundary returns the limit on the given seeds.

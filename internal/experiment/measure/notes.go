@@ -32,7 +32,8 @@ func (s *Study) describe(r *result.Result, i int) {
 		share := stats.Ratio(n, n+r.Requests()-r.Unfinished)
 		r.AddNotes(note.ArrivalsRejected.With(note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
 	}
-	if r.Unsteady != "" {
+	r.StoreOutcome()
+	if r.Unsteady != "" && !r.Faulted() {
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
 	}
 	for _, n := range predicted.TypedNotes() {

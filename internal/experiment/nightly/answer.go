@@ -16,11 +16,11 @@ import (
 func (h *history) answer(top row) answer.Answer {
 	night := *h.latest()
 	if night.CaveatSentences != nil { // Releases before 0.9 recorded only the short form.
-		night.Caveats = night.CaveatSentences
+		night.Caveats = slices.DeleteFunc(slices.Clone(night.CaveatSentences), func(s string) bool { return slices.Contains(night.Critical, s) })
 	}
 	a := answer.Answer{
 		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: answer.StoredFacts(night.Facts, night.Simulator),
-		Tables: []answer.Table{resultsOf(&night, h.night(night.Baseline))}, Caveats: night.remarks(),
+		Tables: []answer.Table{resultsOf(&night, h.night(night.Baseline))}, Critical: night.Critical, Caveats: night.remarks(),
 	}
 	if len(h.entries) == 1 && !top.failed() { // Nothing has been compared yet.
 		a.Sentence = "The first night is the baseline"

@@ -11,10 +11,10 @@ import (
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/search"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
@@ -48,7 +48,7 @@ func (n *night) compare(ctx context.Context) error {
 	n.reference = n.results
 	r.failures(n.results)
 	r.tonight = r.view(regress.CompareNearest(n.results, n.results, n.job.Tolerance))
-	r.tonightsCaveats = r.tonight.UnchangedCaveats().Without(caveat.Failed)
+	r.tonightsCaveats = r.tonight.WithUnchanged(nil, nil).Beside(caveat.Failed)
 	base, last := d.baseline(), d.latest()
 	switch {
 	case d.damage != "":
@@ -74,8 +74,9 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	n.entry.Verdict = r.verdict().stored
 	n.entry.Edit = r.edit()
-	n.entry.Caveats = append(r.caveatMarks(), caveattext.Footnotes(r.caveats())...)
-	n.entry.CaveatSentences = append(r.caveatSentences(), r.tonight.CaveatSentences(r.caveats())...)
+	n.entry.Caveats = append(r.caveatMarks(), r.caveats().Footnotes(note.SeverityWarning)...)
+	n.entry.Critical, _ = r.tonightsCaveats.Lines(note.SeverityWarning)
+	n.entry.CaveatSentences = append(r.caveatSentences(), slices.Concat(r.caveats().Lines(note.SeverityWarning))...)
 	if !r.passes() {
 		n.entry.Findings = r.reasons()
 		unlike := r.unlike()

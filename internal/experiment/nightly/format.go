@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/units"
 	"interleave/internal/render/changes"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
 	"interleave/internal/render/runtext"
 )
@@ -54,7 +54,7 @@ func (r *report) summary(limit int) string {
 		write("Verdict", printer.Wrap("  "+reason))
 	}
 	switch {
-	case len(r.tonightsCaveats) == 0:
+	case len(r.caveatSentences()) == 0:
 	case limit > 1:
 		write(caveatsTitle, printer.Sentences(r.caveatSentences()))
 	default:
@@ -125,9 +125,9 @@ func (r *report) unlike() (lines []string) {
 	return lines
 }
 
-func (r *report) caveats() (all caveat.List) {
+func (r *report) caveats() (all findings.List) {
 	for _, c := range r.sinceBaseline() {
-		all = append(all, c.Caveats()...)
+		all = append(all, c.Qualifications()...)
 	}
 	return all
 }

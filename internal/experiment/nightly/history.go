@@ -51,6 +51,8 @@ type entry struct {
 	Power          string  `json:"power,omitempty"` // the report's paragraph on that
 	// CaveatSentences explains each of Caveats.
 	CaveatSentences []string `json:"caveat_sentences,omitempty"`
+	// Critical has those of CaveatSentences that invalidate the results.
+	Critical []string `json:"critical,omitempty"`
 }
 
 // These are the values of entry.Verdict.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
@@ -233,7 +234,7 @@ func (s *sizer) demands(results []*reports.Result, forecast *regress.Report) (al
 		for _, r := range runs {
 			d.requests += float64(r.Committed+r.RolledBack+r.GivenUp) / float64(len(runs))
 			d.cost += float64(r.Operations) / 1e6
-			if specified == nil || r.Verdict.Failed() || r.Overloaded {
+			if specified == nil || r.Outcome().Has(outcome.FailedCheck|outcome.MostlyLate) {
 				d.growth = 1
 			} else { // A run fails at its limit of virtual time, so leave room for a slower night.
 				d.growth = min(d.growth, float64(specified.MaxVirtualTime/4)/float64(r.WindowNS))

@@ -103,7 +103,7 @@ func TestLimitsOfLengthening(t *testing.T) {
 		want int
 	}{
 		{func(_ spec.Run, r *reports.Result) { r.Verdict = reports.VerdictLivelocked }, 0},
-		{func(_ spec.Run, r *reports.Result) { r.Overloaded = true }, 0},
+		{func(_ spec.Run, r *reports.Result) { r.Starvation = &reports.Starvation{OverThreshold: r.Requests()} }, 0},
 		{func(_ spec.Run, r *reports.Result) { r.WindowNS *= 100 }, 9000},                                        // a quarter of an hour
 		{func(_ spec.Run, r *reports.Result) { r.Throughput, r.Operations = 0, 0 }, twoDigits(2000 * 4 * 4 * 4)}, // three blind pilots
 	} {

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/changes"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
@@ -44,7 +44,7 @@ type report struct {
 	announcements   []announcement    // the paragraphs that the summary repeats
 	outdated        int               // the number of findings that only ask for a new baseline
 	tonight         changes.View      // tonight's runs compared with themselves, which groups and names them
-	tonightsCaveats caveat.List       // without those of failed runs, which are findings
+	tonightsCaveats findings.List     // without those of failed runs, which fail the night
 	forecast        changes.View      // the power of a comparison with the baseline
 	shortfall       string            // the advice for runs that are too short for the tolerance, or ""
 }
@@ -235,7 +235,7 @@ func (r *report) verdict() verdict {
 		return verdict{inconclusive, "Inconclusive: large changes could not be tested.", ErrInconclusive}
 	case r.remarks != nil:
 		return verdict{passed, "No confirmed regressions. Changes to review:", nil}
-	case len(r.tonightsCaveats) > 0:
+	case len(r.caveatSentences()) > 0:
 		return verdict{passed, "No regressions, but the results have caveats.", nil}
 	default:
 		return verdict{passed, "No regressions.", nil}

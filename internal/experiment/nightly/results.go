@@ -3,11 +3,10 @@ package nightly
 import (
 	"slices"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 )
@@ -16,21 +15,19 @@ const caveatsTitle, resultsTitle = "Caveats", "Results"
 
 // caveatSentences states the caveats of tonight's runs. They do not depend on a baseline: a run that is unstable on every
 // night never regresses, but neither does it guard anything.
-func (r *report) caveatSentences() []string { return r.tonight.CaveatSentences(r.tonightsCaveats) }
+func (r *report) caveatSentences() []string {
+	return slices.Concat(r.tonightsCaveats.Lines(note.SeverityWarning))
+}
 
 // caveatMarks is a short form of caveatSentences, which counts the configurations if there are several.
-func (r *report) caveatMarks() (lines []string) {
-	for _, same := range r.tonightsCaveats.ByKind() {
-		names := map[string]bool{}
-		for _, c := range same {
-			names[c.Side] = true
+func (r *report) caveatMarks() []string {
+	all := slices.Clone(r.tonightsCaveats)
+	for i, f := range all {
+		if len(f.Scope) > 1 && f.Note.Kind == "" {
+			all[i].Scope = []string{units.Plural(len(f.Scope), "configuration")}
 		}
-		if len(names) > 1 {
-			same = caveat.List{{Kind: same[0].Kind, Side: units.Plural(len(names), "configuration")}}
-		}
-		lines = append(lines, caveattext.Footnotes(same)...)
 	}
-	return lines
+	return all.Footnotes(note.SeverityWarning)
 }
 
 // throughputs returns a table of the first limit configurations of tonight, and counts the others. With deadlines, it

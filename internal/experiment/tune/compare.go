@@ -6,9 +6,9 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/racing"
@@ -102,7 +102,7 @@ func (s *tuning) unproven(objective metric.Metric) (p racing.Point) {
 		best *= 1 + float64(luck*float64(objective.Better))
 	}
 	for _, e := range s.outcome.Explored {
-		collapsed := s.growing[fmt.Sprint(e.Point)].Kind == steady.Unstable
+		collapsed := s.growing[fmt.Sprint(e.Point)].Has(outcome.Unstable)
 		better := float64(objective.Better)*(e.Means[0]-best) > 0 && !rank.Negligible(objective.Unit, e.Means[0], best)
 		if backlogGrows(e.Rejected) && !collapsed && better && s.outcome.Winner.Rejected == "" {
 			p, best = e.Point, e.Means[0]

@@ -2,10 +2,13 @@ package tune
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
@@ -123,11 +126,14 @@ func (g *goal) references() (n int) {
 	return n
 }
 
-// failsByOverload reports whether a constraint has an upper bound that r is too overloaded to meet.
-func (g *goal) failsByOverload(r *reports.Result) bool {
-	return slices.ContainsFunc(g.constraints[:g.given], func(c racing.Constraint) bool {
-		return c.Sign < 0 && metric.HiddenByOverload(g.metrics[c.Metric], r)
-	})
+// hidden returns the symptoms by which r misses the upper bounds of the constraints, whatever its values.
+func (g *goal) hidden(r *reports.Result) (by outcome.Outcome) {
+	for _, c := range g.constraints[:g.given] {
+		if c.Sign < 0 {
+			by |= upgrade.HiddenInSearch(r, g.metrics[c.Metric])
+		}
+	}
+	return by
 }
 
 // These are the reasons for rejecting a run whose backlog grows. Up to version 0.8, both were called unstable.
@@ -150,18 +156,18 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	switch {
 	case state.Failure != nil:
 		s.Rejected = string(r.Verdict)
-	case state.Kind == steady.Unstable, state.Kind == steady.TooShort && g.former:
+	case state.Has(outcome.Unstable), state.Has(outcome.TooShort) && g.former:
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
-	case g.failsByOverload(r):
-		s.Rejected = "overloaded"
-	case r.Overloaded:
+	case g.hidden(r) != 0:
+		s.Rejected = strings.ReplaceAll(g.hidden(r).Kind(), "-", " ")
+	case state.Has(outcome.MostlyLate) && !r.Faulted():
 		s.Suspect, s.Short = "overloaded", false
 	case transient:
-	case state.Kind == steady.TooShort:
+	case state.Has(outcome.TooShort):
 		s.Suspect = tooShort
-	case state.Kind == steady.Unsteady:
+	case state.Has(outcome.Trend):
 		s.Suspect = "not in steady state"
 	}
 	return s
@@ -169,5 +175,5 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 
 // needsLongerRuns reports whether runs are too short for their values or their stability to be trusted.
 func needsLongerRuns(state steady.State) bool {
-	return state.Kind == steady.TooShort || state.Remedy != note.Changes{}
+	return state.Has(outcome.TooShort) || state.Remedy != note.Changes{}
 }

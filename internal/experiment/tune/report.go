@@ -7,9 +7,9 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
@@ -91,7 +91,7 @@ func (s *tuning) report(g *goal, alpha float64) tunereport.Best {
 
 func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configuration {
 	c := tunereport.Configuration{Settings: s.changes(m.Point), Command: s.command(m.Point), Rejected: m.Rejected}
-	c.TooShort = backlogGrows(m.Rejected) && s.variant(m.Point, g.metrics[0]).State().Kind != steady.Unstable
+	c.TooShort = backlogGrows(m.Rejected) && !s.variant(m.Point, g.metrics[0]).State().Has(outcome.Unstable)
 	if m.Rejected != "" {
 		return c // its averages are not sustainable, or leave requests out
 	}

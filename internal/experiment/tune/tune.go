@@ -34,6 +34,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/message"
@@ -270,7 +271,7 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
 	}
-	if state, key := steady.Of(r), fmt.Sprint(t.Point); state.BacklogGrows() && state.Kind >= s.growing[key].Kind {
+	if state, key := steady.Of(r), fmt.Sprint(t.Point); state.BacklogGrows() && !s.growing[key].Has(outcome.Unstable) {
 		s.growing[key] = state
 	}
 	if pool.FailedCheck(r) {

@@ -138,7 +138,7 @@ func TestObjectiveCannotBeMetByDoingLess(t *testing.T) {
 		"few commits":    func(r *reports.Result) { r.Committed = 400 },
 		"livelock":       func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked },
 		"backlog":        func(r *reports.Result) { r.Unstable = true },
-		"overload":       func(r *reports.Result) { r.Overloaded = true },
+		"overload":       func(r *reports.Result) { r.Starvation = &reports.Starvation{OverThreshold: r.Requests()} },
 		"transient":      func(r *reports.Result) { r.Unsteady = "still warming up" },
 		"a failed check": func(r *reports.Result) { r.Verdict = reports.VerdictIsolation },
 	} {

@@ -66,8 +66,11 @@ func (c dataChange) onlyInterval() bool {
 	return c.stored.line > 0 && c.now.line > 0 && c.stored.value == c.now.value
 }
 
-// isCorrectionOf reports whether the change is to an interval that the given release computed differently.
+// isCorrectionOf reports whether the change is to a value or an interval that the given release computed differently.
 func (c dataChange) isCorrectionOf(release string) bool {
+	if c.now.line > 0 && upgrade.ValueCorrected(c.stored.metric, release) {
+		return true
+	}
 	return c.stored.kind != "run" && c.onlyInterval() && upgrade.IntervalCorrected(c.stored.metric, c.stored.kind != "mean", release)
 }
 
@@ -131,11 +134,11 @@ func (e *experiment) dataChanges() ([]dataChange, error) {
 // statistics over seeds, which depend on the order of the runs.
 func (e *experiment) dataHasExactlyTheRuns() bool {
 	changes, err := e.dataChanges()
-	return err == nil && !slices.ContainsFunc(changes, func(c dataChange) bool { return c.row().kind == "run" })
+	return err == nil && !slices.ContainsFunc(changes, func(c dataChange) bool { return c.row().kind == "run" && !c.isCorrectionOf(e.stored[0].Version) })
 }
 
-// checkData checks the data.csv of another build against the stored runs. Every cell must agree, except the
-// intervals that were corrected since. It returns the metrics of those.
+// checkData checks the data.csv of another build against the stored runs. Every cell must agree, except
+// those that were corrected since. It returns the metrics of those.
 func (e *experiment) checkData() (corrected []string, err error) {
 	changes, err := e.dataChanges()
 	if err != nil {

@@ -91,7 +91,7 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 			return err
 		}
 		if corrected != nil {
-			v.notef("data.csv has the former confidence intervals of %s, which are now computed differently", strings.Join(corrected, " and "))
+			v.notef("data.csv has the former values or confidence intervals of %s, which are now computed differently", strings.Join(corrected, " and "))
 		}
 	}
 	jobs := pool.NewJobs(e.runs)

@@ -63,6 +63,7 @@ func (l *Loop) onTimeUp() {
 }
 
 func (l *Loop) requestEnded(r *client.RequestRecord, program txnproto.Program) {
+	r.Error = r.Ending == client.EndRolledBack && clienthook.EndedByError(program)
 	if p, ok := program.(clienthook.EndObserver); ok {
 		p.RequestEnded(r.Ending == client.EndCommitted)
 	}

@@ -12,9 +12,10 @@ import (
 // Answer is the text of a first screen. Names within its sentences are in backquotes.
 type Answer struct {
 	Sentence string
+	Critical []string // the findings that invalidate the sentence, and are shown with it
 	Facts    []string // what is needed to cite the result: its origin, version, workload, cluster and checks
 	Tables   []Table
-	Caveats  []string // only those that change this answer
+	Caveats  []string // the other findings that qualify it
 }
 
 // StoredFacts returns the facts that a report has stored. One from before version 0.9 has only its version.

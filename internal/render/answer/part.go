@@ -31,7 +31,7 @@ func (a Answer) Text(parts []Part, style layout.Styler, width int, program sugge
 		}
 		tables += tableText(plain, width) + wrap(t.Note)
 	}
-	blocks := []string{wrap(a.Sentence), tables + wrap(a.Caveats...)}
+	blocks := []string{wrap(a.Sentence) + wrap(a.Critical...), tables + wrap(a.Caveats...)}
 	for _, p := range parts {
 		text := wrap(p.Heading) + wrap(p.Texts...) + tableText(&p.Table, width)
 		if p.Command != "" {

@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/render/prose"
 )
 
@@ -22,6 +21,11 @@ var marks = map[caveat.Kind]string{
 	caveat.Unstable:        "unstable",
 	caveat.Collapsed:       "collapse",
 	caveat.NotRecovered:    "no recovery",
+	caveat.LastingLoss:     "lasting loss",
+	caveat.NoFault:         "no fault",
+	caveat.Errors:          "failed requests",
+	caveat.Overloaded:      "overloaded",
+	caveat.FreshKeys:       "fresh keys",
 	caveat.NoPeak:          "no peak",
 	caveat.MissingClass:    "no commits",
 	caveat.NeverRan:        "class never ran",
@@ -48,40 +52,25 @@ var marks = map[caveat.Kind]string{
 	caveat.UnequalLength:   "other length",
 }
 
-// Sentences returns one sentence for each kind among the caveats. It describes the most serious case, and names the other
-// sides. Names are in backquotes.
-func Sentences(caveats caveat.List, wording message.Renderer) []string {
-	return SentencesAdvising("use", caveats, wording)
+// Sentence describes the first of some caveats of one kind, followed by the advice, and names the other sides. Names are in
+// backquotes.
+func Sentence(same caveat.List, wording message.Renderer, advice string) string {
+	c := printable(same[0])
+	return prose.Capitalized(Mark(c.Kind)) + ": " + describe(c, wording) + input.Printable(advice) + "." + others(same)
 }
 
-// SentencesAdvising is like Sentences, with the words that precede the flags of any advice.
-func SentencesAdvising(verb string, caveats caveat.List, wording message.Renderer) (all []string) {
-	for _, same := range caveats.ByKind() {
-		c := printable(same[0])
-		text := prose.Capitalized(Mark(c.Kind)) + ": " + describe(c, wording)
-		if c.Advice != (note.Changes{}) {
-			text += "; " + input.Printable(wording.Render(c.Advice.Advise(verb)))
-		}
-		all = append(all, text+"."+others(same))
+// Scope names the sides of some caveats, as in "occ (class long)".
+func Scope(caveats caveat.List) []string {
+	names := sides(caveats)
+	for i, name := range names {
+		names[i] += groupOf(caveats, name, "")
 	}
-	return all
-}
-
-// Footnotes returns one short line for each kind among the caveats, as in "Gave up: occ (class long), to".
-func Footnotes(caveats caveat.List) (all []string) {
-	for _, same := range caveats.ByKind() {
-		names := sides(same)
-		for i, name := range names {
-			names[i] += groupOf(same, name, "")
-		}
-		all = append(all, prose.Capitalized(Mark(same[0].Kind))+": "+strings.Join(names, ", "))
-	}
-	return all
+	return names
 }
 
 // printable escapes the names in a caveat, which may come from a file.
 func printable(c caveat.Caveat) caveat.Caveat {
-	for _, text := range []*string{&c.Side, &c.Rival, &c.Scope, &c.Group, &c.Metric, &c.Detail} {
+	for _, text := range []*string{&c.Side, &c.Rival, &c.Scope, &c.Group, &c.Metric, &c.Detail, &c.Evidence.Text, &c.Evidence.Args.Detail} {
 		*text = input.Printable(*text)
 	}
 	return c

@@ -19,7 +19,11 @@ func TestEachKindIsStatedOnce(t *testing.T) {
 		"Unstable: `si` does not sustain the load (livelocked).",
 		"Gave up: `occ` (theta 0.9) abandoned 44% of class long, against 4.0% for `2pl`. Also affected: `to` (class short), 1 more configuration.",
 	}
-	if got := Sentences(caveats, nil); !slices.Equal(got, want) {
+	var got []string
+	for _, same := range caveats.ByKind() {
+		got = append(got, Sentence(same, nil, ""))
+	}
+	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -27,8 +27,25 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.Failed:
 		return "a run of " + side + " has the verdict " + c.Detail
 	case caveat.Unstable:
+		if why := c.Evidence.Args.Detail; why != "" {
+			return side + " does not sustain the load; " + why
+		}
 		return side + " does not sustain the load (" + cmp.Or(c.Detail, "its backlog keeps growing") + ")"
-	case caveat.Collapsed, caveat.NotRecovered:
+	case caveat.NoFault:
+		return "under " + side + ", " + c.Evidence.Text
+	case caveat.Errors:
+		return "under " + side + ", errors ended " + units.Share(c.Value) + " of " + cmp.Or(group(c), "the requests") +
+			", which the abort rate and latencies leave out" + enclosed("; first error: ", c.Evidence.Args.Detail, "")
+	case caveat.Overloaded:
+		text := side + enclosed(", ", group(c), "") + ", " + units.Share(c.Value) + " late"
+		if c.ThresholdNS > 0 {
+			text += " " + prose.Unbroken("(over "+units.Time(c.ThresholdNS)+")")
+		}
+		return text
+	case caveat.FreshKeys:
+		return wording.Sprintf("%s aborts %s of its attempts, and their retries escape the contended keys (%v), which favours aborting over waiting",
+			side, units.Share(c.Value), message.Setting("fresh-keys"))
+	case caveat.Collapsed, caveat.NotRecovered, caveat.LastingLoss:
 		return unrecovered(c, side)
 	case caveat.NoPeak:
 		return side + " " + whyNoPeak(c) + "; it is shown with " + clients
@@ -68,7 +85,7 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 	case caveat.TooShort:
 		return "the runs of " + side + " cannot show whether it is stable"
 	case caveat.Unsteady:
-		return "the values of " + side + " depend on the length of the run"
+		return "the values of " + side + " depend on the length of the run" + enclosed("; ", c.Evidence.Args.Detail, "")
 	case caveat.ShortWindow:
 		return "the runs of " + side + " are so brief that their bias may exceed the confidence interval"
 	case caveat.LowerBound:

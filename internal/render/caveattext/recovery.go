@@ -24,8 +24,6 @@ func unrecovered(c caveat.Caveat, side string) string {
 
 func finalService(end caveat.Ending, b *result.Backlog) string {
 	switch loss := end.Loss; {
-	case loss != nil && end.Verdict == result.Recovered:
-		return "regains enough throughput to have a time to recover, but only " + units.Rate(loss.After) + " of its former " + units.Rate(loss.Before) + " txn/s"
 	case loss != nil:
 		return "ends up at " + units.Rate(loss.After) + " txn/s, down from " + units.Rate(loss.Before)
 	case b == nil:

@@ -2,61 +2,61 @@ package changes
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
-	"interleave/internal/base/input"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
+	"interleave/reports/result"
 )
 
-// Caveats returns the caveats of all configurations, other than those that are findings. A nightly report states those of
-// tonight's runs once for all its comparisons, so they are then left out.
-func (v View) Caveats() (all caveat.List) {
+// Qualifications returns the findings of all configurations, other than those that fail the comparison. A nightly report
+// states those of tonight's runs once for all its comparisons, so they are then left out.
+func (v View) Qualifications() findings.List {
+	var caveats caveat.List
+	var runs []*result.Result
 	for _, run := range v.Changed {
-		all = append(all, run.Caveats.In(v.RunName(run.New[0]))...)
+		caveats = append(caveats, run.Caveats.In(v.RunName(run.New[0]))...)
+		runs = append(runs, run.New...)
+		if runset.IsMeasured(run.New[0]) { // A disturbed machine on either side looks like a change.
+			runs = append(runs, run.Old()...)
+		}
 	}
 	if v.Suggest.Command == suggest.Nightly {
-		return slices.DeleteFunc(all, func(c caveat.Caveat) bool { return c.Side == regress.NewSide && c.Rival == "" })
+		return v.writer().OfCaveats(slices.DeleteFunc(caveats, func(c caveat.Caveat) bool { return c.Side == regress.NewSide && c.Rival == "" }))
 	}
-	return append(all, v.UnchangedCaveats()...)
+	return v.WithUnchanged(runs, caveats)
 }
 
-// UnchangedCaveats returns the caveats of the configurations whose runs are identical on both sides.
-func (v View) UnchangedCaveats() (all caveat.List) {
-	for _, runs := range v.Unchanged {
-		all = append(all, caveat.Of(caveat.Side{Name: v.RunName(runs[0]), Runs: runs})...)
+// WithUnchanged returns the findings of some runs and caveats, and of the configurations whose runs are identical on both sides.
+func (v View) WithUnchanged(runs []*result.Result, caveats caveat.List) findings.List {
+	for _, same := range v.Unchanged {
+		caveats = append(caveats, caveat.Of(caveat.Side{Name: v.RunName(same[0]), Runs: same})...)
+		runs = append(runs, same...)
 	}
-	return all
+	return v.writer().OfRuns(runset.New(runs), caveats)
 }
 
-// laterCaveats returns those that the introduction does not state.
-func (v View) laterCaveats() caveat.List { return v.Caveats().Without(caveat.ClientLimit) }
-
-// CaveatSentences words caveats without backquotes, because the sides have descriptions instead of names. The command that
-// compares takes no settings, so advice says where to change them.
-func (v View) CaveatSentences(caveats caveat.List) (all []string) {
-	for _, same := range caveats.ByKind() {
+// writer words remedies by where the settings are changed, because the command that compares takes none.
+func (v View) writer() findings.Writer {
+	return findings.Writer{Wording: v.Wording, Advise: func(remedy note.Changes) (text string) {
 		var advice, omitted []string
-		for _, change := range same[0].Advice.List() {
+		for _, change := range remedy.List() {
 			if change.Value == "" {
 				omitted = append(omitted, change.Setting)
 			} else {
 				advice = append(advice, v.Suggest.Setting(change.Setting, change.Value))
 			}
 		}
-		same[0].Advice = note.Changes{}
-		text := strings.ReplaceAll(caveattext.Sentences(same, v.Wording)[0], "`", "")
 		if advice != nil {
-			text += " Use " + input.Printable(prose.JoinAnd(advice)) + "."
+			text = ". Use " + prose.JoinAnd(advice)
 		}
 		if omitted != nil {
-			text += " Also remove the setting " + input.Printable(prose.JoinAnd(omitted)) + "."
+			text += ". Also remove the setting " + prose.JoinAnd(omitted)
 		}
-		all = append(all, text)
-	}
-	return all
+		return text
+	}}
 }

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/reports/result"
@@ -53,7 +54,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		case regress.NoPeak:
 			t.what = ": " + lostPeakText(run)
 		case regress.DifferentWork, regress.BecameUnstable:
-			t.what = ": " + strings.TrimSuffix(v.CaveatSentences(caveat.List{f.Caveat})[0], ".")
+			t.what = ": " + strings.TrimSuffix(slices.Concat(v.writer().OfCaveats(caveat.List{f.Caveat}).Lines(note.SeverityWarning))[0], ".")
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/regress"
+	"interleave/internal/base/note"
 	"interleave/internal/render/prose"
 )
 
@@ -56,7 +57,7 @@ func (v View) JUnit(exact bool) (string, error) {
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	remarks := slices.Concat([]string{s.Stdout}, v.CaveatSentences(v.Caveats()), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
+	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(note.SeverityWarning)), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
 	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(rep.Unconfirmed)
 	for _, run := range rep.Runs {

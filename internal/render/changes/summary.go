@@ -7,8 +7,8 @@ import (
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 )
 
@@ -77,9 +77,10 @@ func (v View) Brief(limit int) string {
 		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
 	}
 	if limit > 1 {
-		lines = append(lines, v.CaveatSentences(v.laterCaveats())...)
+		_, warnings := v.Qualifications().Lines(note.SeverityWarning)
+		lines = append(lines, warnings...)
 	} else {
-		lines = append(lines, strings.Join(caveattext.Footnotes(v.laterCaveats()), " · "))
+		lines = append(lines, strings.Join(v.Qualifications().Footnotes(note.SeverityWarning), " · "))
 	}
 	return b.String() + v.paragraphs(append(lines, v.noRegression()))
 }

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -75,9 +75,10 @@ func (v View) explanation(f findingText) (text string) {
 }
 
 // introduction states how the two sides differ in their programs and settings, and how many runs are
-// identical. A limit of the clients comes first.
+// identical. Critical findings come first.
 func (v View) introduction() []string {
-	rep, lines := v.Report, v.CaveatSentences(v.Caveats().Only(caveat.ClientLimit))
+	rep := v.Report
+	lines, _ := v.Qualifications().Lines(note.SeverityWarning)
 	if old, new := rep.Commits[0], rep.Commits[1]; old != new && old != "" && new != "" {
 		lines = append(lines, "commits: "+shortCommit(old)+" → "+shortCommit(new))
 	}
@@ -128,7 +129,8 @@ func tableHeading(rep *regress.Report) string {
 
 // certainty states the losses that do not affect the verdict, and the significance level and the power of the tests.
 func (v View) certainty() []string {
-	lines := append(v.loadChanges(len(v.Changed)), v.CaveatSentences(v.laterCaveats())...)
+	_, warnings := v.Qualifications().Lines(note.SeverityWarning)
+	lines := append(v.loadChanges(len(v.Changed)), warnings...)
 	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {
 		lines = append(lines, "Significance: 1% level, Holm-corrected for "+units.Quantity(uint64(v.Tests), "test", "tests")+". The CIs are uncorrected.")

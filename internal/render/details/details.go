@@ -12,9 +12,10 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
+	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
@@ -29,21 +30,21 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	results = result.WithLosses(result.Printable(results))
 	t := runTables{&runtext.Writer{Set: runset.New(results), Printer: prose.For(w, width)}}
-	heading, verdicts := t.Heading()+t.Sentences(t.Machines()), t.verdicts()
+	heading, verdicts := t.Heading()+t.Sentences(t.Machines()), t.FailedRuns()+t.upperBoundExamples()
 	if t.Results, _ = result.Finished(results); len(t.Results) == 0 {
 		_, err := io.WriteString(w, heading+"\n"+verdicts)
 		return err
 	}
 	all := rank.Arrange(by, runset.WithoutPredictions(results))
 	ranked := all.Applicable()
-	// The notes and the failures of each run say more than these kinds do.
-	caveats := ranktext.CaveatsOf(ranked.Conclusion()).Without(caveat.Failed, caveat.Async)
+	found := findings.Writer{Wording: t.Wording}.Of(rank.Arrange(by, results)).Beside(caveat.Failed)
+	critical, others := found.Lines(note.SeverityDetail)
 	_, err := io.WriteString(w, prose.Sections(
-		heading, t.Sentences(caveattext.Sentences(caveats, t.Wording)), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), t.Sentences([]string{ranktext.BoundsFootnote(&all.Bounds)})+verdicts,
+		heading, t.Sentences(critical), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), verdicts+t.Sentences(others),
 		ranktext.OptimaText(ranked.Choice(), t.Width), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.deadlines(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
-		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(t.Notes()...)+sensitivityLine(ranked, t.Printer),
+		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(found.Remedies()...)+sensitivityLine(ranked, t.Printer),
 	))
 	return err
 }
@@ -91,11 +92,6 @@ func (t runTables) summary() string {
 }
 
 func shortDigest(d string) string { return d[:min(len(d), 8)] }
-
-// verdicts describes the failed runs and the anomalies of the runs without isolation, and lists all notes.
-func (t runTables) verdicts() string {
-	return t.FailedRuns() + t.upperBoundExamples() + t.NoteLines(t.Notes()) + t.Sentences(runtext.UndefinedStarvation(metric.All, t.Results))
-}
 
 // upperBoundExamples shows the anomalies of the first run without isolation that has any.
 func (t runTables) upperBoundExamples() string {

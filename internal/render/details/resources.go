@@ -10,7 +10,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -23,7 +22,7 @@ func saturatedCPUs(r *result.Result) string {
 	var names []string
 	processors := []result.StationKind{result.StationCPU, result.StationOracle, result.StationStage}
 	for i := range r.Resources.Stations {
-		if s := &r.Resources.Stations[i]; s.Utilisation >= note.Saturated && slices.Contains(processors, s.Device()) {
+		if s := &r.Resources.Stations[i]; runset.Saturated(s) && slices.Contains(processors, s.Device()) {
 			names = append(names, s.Name)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
@@ -60,7 +61,7 @@ func (t runTables) starvationTable() string {
 		"over attempt limit: requests with more than --starvation-attempts attempts",
 	}
 	for _, r := range t.Results {
-		if r.Overloaded {
+		if r.Outcome().Has(outcome.MostlyLate) {
 			notes = append(notes, "overloaded (most requests are late): "+t.Name(r))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
@@ -41,7 +42,7 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 			if f.Definition != &result.ThroughputMetric && r.Committed == 0 {
 				continue // undefined without commits
 			}
-			b.WriteString(" " + prose.Exact(f.Value(r, metric.All)) + " " + f.unit)
+			b.WriteString(" " + units.Exact(f.Value(r, metric.All)) + " " + f.unit)
 		}
 		if r.Peak != nil {
 			b.WriteString(" " + runset.Clients(r) + " clients")

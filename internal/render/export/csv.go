@@ -8,8 +8,8 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/units"
 	"interleave/internal/render/namedrows"
-	"interleave/internal/render/prose"
 	"interleave/internal/render/safecsv"
 	"interleave/reports/result"
 )
@@ -49,9 +49,9 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 		}
 		width := ""
 		if half != stats.NoInterval {
-			width = prose.Exact(half)
+			width = units.Exact(half)
 		}
-		row = append(row, verdict, kind, class, name, prose.Exact(value), width)
+		row = append(row, verdict, kind, class, name, units.Exact(value), width)
 		for _, n := range appended {
 			row = append(row, r.ExactSetting(n))
 		}
@@ -98,9 +98,9 @@ func RowCells(row *result.Row) []string {
 }
 
 // OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile, the makespan, the late
-// share and the starved share of the worst class.
+// and failed shares and the starved share of the worst class.
 func OnRequest(m metric.Metric) bool {
-	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.StarvedWorst}, m.Name)
+	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.Failed, metric.StarvedWorst}, m.Name)
 }
 
 // withRequested appends the metrics among named that are written on request, unless metrics has them.

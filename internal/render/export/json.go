@@ -6,10 +6,13 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
+	"interleave/internal/render/findings"
+	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
 
-// WriteJSON writes a result file: the runs, their means over seeds, and their crossovers under a ranking.
+// WriteJSON writes a result file: the runs with their outcomes, their means over seeds, and their crossovers and findings under a ranking.
 func WriteJSON(w io.Writer, by rank.By, results []*result.Result, commit string) error {
 	return WriteFile(w, by, results, result.File{Commit: commit})
 }
@@ -23,6 +26,12 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, runset.WithoutPredictions(results))
 	if len(results) > 0 {
 		file.Unmeasured = results[0].Unmeasured()
+		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(note.SeverityInfo) {
+			file.Findings = append(file.Findings, result.Finding{Kind: f.Kind, Severity: f.Severity.String(), Scope: f.Scope, Remedy: f.Remedy, Text: prose.Breakable(f.Text)})
+		}
+	}
+	for _, r := range results {
+		file.Outcomes = append(file.Outcomes, result.Outcome{Kind: r.Outcome().Kind(), Symptoms: r.Outcome().Symptoms()})
 	}
 	b, err := json.MarshalIndent(file, "", "  ")
 	if err != nil {

@@ -116,7 +116,7 @@ func WideColumns() []string { return slices.Concat(WideHeader(nil), peakColumns,
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row come last.
+// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row follow them.
 func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
@@ -132,14 +132,17 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 	if result.HasDeadlines(results...) {
 		requested = append(requested, result.GoodputMetric, result.MissedMetric)
 	}
-	if slices.ContainsFunc(results, func(r *result.Result) bool { return r.RecoveryVerdict() != "" }) {
+	var last []string // Closed loops got these columns in a later release, so they must not move those of the named row.
+	if slices.ContainsFunc(results, runset.JudgedByBacklog) {
 		requested = append(requested, result.CollapsedMetric, result.RecoveryMetric)
+	} else if slices.ContainsFunc(results, (*result.Result).Faulted) {
+		last = []string{result.CollapsedMetric.Name, result.RecoveryMetric.Name}
 	}
 	for i := range requested {
 		heads = append(heads, requested[i].Name)
 	}
 	rowHeads := rowColumns(results)
-	out.Write(append(heads, rowHeads...))
+	out.Write(slices.Concat(heads, rowHeads, last))
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
@@ -165,7 +168,11 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for i := range requested {
 			row = append(row, wideCell(r, requested[i].Name))
 		}
-		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
+		row = append(row, RowCells(r.Row)[:len(rowHeads)]...)
+		for _, name := range last {
+			row = append(row, wideCell(r, name))
+		}
+		out.Write(row)
 	}
 	return out.Flush()
 }

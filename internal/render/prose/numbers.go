@@ -1,7 +1,6 @@
 package prose
 
 import (
-	"math"
 	"strconv"
 
 	"interleave/internal/analysis/metric"
@@ -40,7 +39,7 @@ func Fraction(x float64) string {
 	switch {
 	case x == 0:
 		return "0"
-	case x < 0.001:
+	case !units.Visible(x):
 		return "<0.001"
 	default:
 		return strconv.FormatFloat(x, 'f', 3, 64)
@@ -53,14 +52,6 @@ func Ratio(x float64) string {
 		return units.Digits(x)
 	}
 	return Fraction(x)
-}
-
-// Exact formats a number with the fewest digits that preserve it. A whole number has no exponent.
-func Exact(x float64) string {
-	if x == math.Trunc(x) && math.Abs(x) < 1e15 {
-		return strconv.FormatFloat(x, 'f', 0, 64)
-	}
-	return strconv.FormatFloat(x, 'g', -1, 64)
 }
 
 // Interval formats the mean and, if it is known, the half-width: "110 ±24.8".

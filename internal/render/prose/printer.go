@@ -44,13 +44,13 @@ func (c Printer) Offer(lead, command string) string {
 }
 
 // RerunLine returns the command to which the reader adds any setting that the text suggests, with the first of the
-// notes' advice that it can take. It returns "" if that command is the command line itself.
-func (c Printer) RerunLine(notes ...note.Note) string {
+// remedies that it can take. It returns "" if that command is the command line itself.
+func (c Printer) RerunLine(remedies ...note.Changes) string {
 	if c.Suggest.Rerun == "" {
 		return ""
 	}
-	for _, n := range notes {
-		if command := c.Suggest.RerunWith(n.Args.Changes); command != "" {
+	for _, remedy := range remedies {
+		if command := c.Suggest.RerunWith(remedy); command != "" {
 			return c.Style.Faint(c.Offer("To change a setting, add its flag, as in:", command))
 		}
 	}

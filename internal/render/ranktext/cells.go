@@ -38,7 +38,7 @@ func IntervalText(v *rank.Variant) string {
 	case i.Mean >= 0 && i.Half > i.Mean/2:
 		e := plot.Measure{By: v.By}.Ends(i, v.Runs)
 		return "(" + FormatCell(v.By, max(e.Low, 0)) + " to " + FormatCell(v.By, e.High) + ")"
-	case m.Unit == metric.Rate && i.Mean >= 100: // the mean has no decimals
+	case m.Unit == metric.Rate && !units.HasDecimals(i.Mean):
 		return "±" + units.Count(uint64(max(1, math.Round(i.Half))))
 	case m.Unit == metric.Time && i.Mean > 0: // a time could have another unit than the mean
 		return "±" + units.Share(max(i.Half/i.Mean, 0.001))
@@ -75,7 +75,7 @@ func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
 			values = append(values, ValueCell(&v))
 		}
 		cell.Text = strings.Join(names, ", ")
-		if top.Differs(&s.Leaders[len(s.Leaders)-1]) {
+		if s.LeadersDiffer() {
 			cell.Interval = strings.Join(values, " / ")
 		}
 	default:

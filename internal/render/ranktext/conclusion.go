@@ -45,10 +45,11 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	line := t.opened(t.outcome()).add(exception).capitalized()
 	for _, by := range others {
 		needed := c.Leads == nil && exception == "" || by == rank.ByWorstClass && len(c.Standings) == 1
-		if !needed {
+		if !needed || by == c.By {
 			continue
 		}
-		if other := c.Under(by).Conclusion(); len(other.Leads) == 1 && len(other.Leads[0].Leaders) < maxLeaders && other.PassedOver() == nil {
+		other := c.Under(by).Conclusion()
+		if l := other.Leads; len(l) == 1 && len(l[0].Leaders) < maxLeaders && l[0].Leaders[0].FlatteredBy() == 0 && other.PassedOver() == nil {
 			line = append(line.add("; "), w.text(other).outcome()...)
 			break
 		}

@@ -159,7 +159,10 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 		},
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)
-		sentences := append(Headline(conclusion), caveattext.Sentences(CaveatsOf(conclusion).Only(caveat.LowerBound), nil)...)
+		sentences := Headline(conclusion)
+		for _, same := range CaveatsOf(conclusion).Only(caveat.LowerBound).ByKind() {
+			sentences = append(sentences, caveattext.Sentence(same, nil, ""))
+		}
 		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
 			t.Errorf("%s\nwant %s", got, c.want)
 		}

@@ -66,3 +66,12 @@ func Unavailability(c *rank.Comparison) []string {
 	}
 	return []string{text}
 }
+
+// Missing states how many runs of the comparison are missing, or returns "".
+func Missing(c *rank.Comparison) string {
+	n := c.Results[0].MissingRuns()
+	if n == 0 {
+		return ""
+	}
+	return strconv.Itoa(n) + " of " + strconv.Itoa(n+len(c.Results)+len(c.Interrupted)) + " runs missing"
+}

@@ -30,24 +30,6 @@ func WorstStarvation(c *rank.Comparison) string {
 	return text + ", " + ShareAndCause(v) + severity(v) + unbounded(v)
 }
 
-// Overloaded names the variant with the largest late share, if most of its requests are late, and counts the other such
-// variants. It returns "" if there is none.
-func Overloaded(c *rank.Comparison) string {
-	all := c.Overloads()
-	if all == nil {
-		return ""
-	}
-	worst := all[0]
-	text := "Overloaded" + scope(c, worst.Configuration) + ": " + worst.Variant.PlainName + ", " + units.Share(worst.Late) + " late"
-	if s := worst.Variant.Runs[0].Starvation; s != nil && s.Threshold != nil {
-		text += " " + prose.Unbroken("(over "+units.Time(s.Threshold.AfterNS)+")")
-	}
-	if len(all) > 1 {
-		text += ", and " + prose.Unbroken(strconv.Itoa(len(all)-1)+" more")
-	}
-	return text
-}
-
 // ShareAndCause returns a text such as "12% by restarts". A seed that is too short makes the share a lower bound.
 func ShareAndCause(v rank.Victim) string {
 	text := units.Share(v.Share) + starvationCauses[v.Cause]

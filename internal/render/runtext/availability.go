@@ -61,7 +61,7 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	case n == 0, m.Name == UnavailableTime.Name && !slices.ContainsFunc(runs, (*result.Result).HadFailures):
 		return "–", ""
 	case mean == 0 && m.Name == TimeToRecover.Name:
-		return "no drop", prose.Exact(0)
+		return "no drop", units.Exact(0)
 	case mean == 0 && m.Name == UnavailableTime.Name:
 		var resolution int64 // shorter outages are indistinguishable from normal gaps
 		for _, r := range runs {
@@ -69,9 +69,9 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 				resolution = max(resolution, r.Availability.MinOutageNS)
 			}
 		}
-		return "< " + units.Time(resolution), prose.Exact(0)
+		return "< " + units.Time(resolution), units.Exact(0)
 	}
-	return m.format(mean), prose.Exact(mean)
+	return m.format(mean), units.Exact(mean)
 }
 
 // verdictCell formats the state in which some of a number of seeds ended, as in "4 of 5 collapsed".
@@ -117,7 +117,7 @@ func AvailabilityHalfWidths(runs []*result.Result, metrics ...AvailabilityMetric
 
 // formatLoss formats a share of throughput lost, which is negative if the run with faults was faster.
 func formatLoss(x float64) string {
-	if x <= -0.001 {
+	if x < 0 && units.Visible(x) {
 		return "−" + units.Share(-x)
 	}
 	return units.Share(max(x, 0))

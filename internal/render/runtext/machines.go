@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/cpushare"
 	"interleave/internal/base/input"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -111,21 +110,4 @@ func timeRange(runs []*result.Result, nanoseconds func(*result.Result) int64) st
 	}
 	ends := []string{prose.Unbroken(units.Time(slices.Min(all))), prose.Unbroken(units.Time(slices.Max(all)))}
 	return strings.Join(slices.Compact(ends), " to ")
-}
-
-// Disturbances returns the notes on what has affected the measured runs among the results. Outputs show them beside the
-// values, because no setting explains such effects.
-func (w *Writer) Disturbances() (texts []string) {
-	measured := slices.DeleteFunc(slices.Clone(w.Results), func(r *result.Result) bool { return r.Measured == nil })
-	if len(measured) == 0 {
-		return nil
-	}
-	own := Writer{Set: w.With(measured), Printer: w.Printer}
-	for _, n := range own.Notes() {
-		ofSettings := n.Category == note.Caveat || n.Category == note.Ignored || n.Category == note.Departure
-		if !ofSettings && n.Kind != note.Unsteady { // caveat.Unsteady says that
-			texts = append(texts, prose.Capitalized(n.Text))
-		}
-	}
-	return texts
 }

@@ -57,7 +57,7 @@ func (w *Writer) Placements() (lines []string) {
 		runs[text] = append(runs[text], r)
 	}
 	for _, text := range texts {
-		lines = append(lines, cmp.Or(strings.TrimSpace(w.among(runs[text], w.Results)), "in all runs")+": "+text)
+		lines = append(lines, cmp.Or(strings.TrimSpace(w.Among(runs[text], w.Results)), "in all runs")+": "+text)
 	}
 	return lines
 }

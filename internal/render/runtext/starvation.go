@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
@@ -15,7 +15,6 @@ import (
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
 )
 
 // StarvedCell returns the cell of a table for the starvation of a class, or a dash if that is undefined in the runs.
@@ -78,19 +77,29 @@ func whyCensored(lengthNS int64, k *result.Class) string {
 	return text + " to show whether its unfinished requests are passed over"
 }
 
-// Overload describes runs that meet no upper bound on a metric; see metric.HiddenByOverload.
-func Overload(runs ...*result.Result) string {
-	worst, m := 0.0, &result.LateMetric
-	if result.HasDeadlines(runs...) && !slices.ContainsFunc(runs, (*result.Result).OverloadHidesStarvation) {
-		m = &result.MissedMetric
-	}
+// Hidden says why runs meet no upper bound on a metric, or returns "" if its value decides.
+func Hidden(m metric.Metric, runs ...*result.Result) string {
 	for _, r := range runs {
-		if r.Verdict.NoProgress() {
-			return string(r.Verdict)
+		late := func(class string) string {
+			return "overloaded " + prose.Unbroken("("+units.Share(result.LateMetric.Value(r, class))+" late)")
 		}
-		worst = max(worst, m.Value(r, metric.All))
+		switch by := r.Hides(m); {
+		case by.Has(outcome.NoProgress):
+			return string(r.Verdict)
+		case by.Has(outcome.MostlyLate):
+			return late(metric.All)
+		case by.Has(outcome.LateClass):
+			classes := r.LateClasses()
+			k := classes[max(0, slices.Index(classes, r.MeasuredClass(m.Class)))]
+			return "class " + k.Name + " is " + late(k.Name)
+		case by.Has(outcome.FailedRequests):
+			share, _ := r.Measure(m.Class, metric.Failed)
+			return units.Share(share) + " of the requests failed"
+		case by != 0:
+			return by.Kind()
+		}
 	}
-	return "overloaded " + prose.Unbroken("("+units.Share(worst)+" "+m.Name+")")
+	return ""
 }
 
 // StarvationRule completes the sentence "A request is starved if it ...". thresholds names the thresholds of the run's classes.
@@ -178,10 +187,8 @@ func StarvationShare(s *result.Starvation, ns int64) string {
 func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message) {
 	reason := StarvingReason(k)
 	if reason == txnproto.Deadlock.String() {
-		// By Little's law, this many attempts are in progress on average.
-		running := r.AttemptsPerS * time.Duration(k.AttemptMean).Seconds()
-		if r.Settings().MPL == 0 && running >= 4 {
-			limit := message.SettingValue("mpl", strconv.Itoa(min(max(2, int(running/4)), 8)))
+		if mpl := runset.DeadlockLimit(r, k); mpl > 0 {
+			limit := message.SettingValue("mpl", strconv.Itoa(mpl))
 			hints = append(hints, message.Sprintf("Limiting concurrency (%v) reduces deadlocks.", limit))
 		}
 		if policy := r.Setting(r.Settings().ProtocolLabel + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
@@ -194,7 +201,7 @@ func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message
 			hints = append(hints, message.Sprintf("Clock skew: the abort rate is %s with the slowest clocks and %s with the fastest.", units.Share(slow), units.Share(fast)))
 		}
 	}
-	if reason != "" && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Settings().Retry == "exponential" {
+	if reason != "" && runset.MostlyBacksOff(k) && r.Settings().Retry == "exponential" {
 		hints = append(hints, message.Sprintf("Exponential backoff (%v) is over half of the mean latency.", message.SettingValue("backoff-max", units.Duration(r.Settings().BackoffMax))))
 	}
 	return hints
@@ -232,7 +239,7 @@ func (w *Writer) Explain(r *result.Result) []string {
 // explainClass says how many requests of a class starved, and why.
 func (w *Writer) explainClass(r *result.Result, k *result.Class) string {
 	parts := []string{w.ClassName(r, k) + ": " + starvedCount(r, k) + "."}
-	if r.Overloaded {
+	if r.Outcome().Has(outcome.MostlyLate) {
 		parts = append(parts, "The system is overloaded.")
 	}
 	if cause := starvedCause(k, r); cause != "" {

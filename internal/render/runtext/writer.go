@@ -67,16 +67,16 @@ func (w *Writer) ClassName(r *result.Result, k *result.Class) string {
 	return w.Name(r)
 }
 
-// among returns a phrase that identifies a subset of the runs, such as " for protocol occ". It returns "" if the
+// Among returns a phrase that identifies a subset of the runs, such as " for protocol occ". It returns "" if the
 // subset is all the runs.
-func (w *Writer) among(some, all []*result.Result) string {
+func (w *Writer) Among(some, all []*result.Result) string {
 	protocols := runset.Protocols(some)
 	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Settings().ProtocolLabel) }
 	switch {
 	case len(some) == len(all):
 		return ""
 	case len(some) == len(slices.DeleteFunc(slices.Clone(all), other)) && len(protocols) <= prose.MaxListed:
-		return " for " + nameProtocols(protocols)
+		return " for " + NameProtocols(protocols)
 	case len(some) == 1:
 		return " for " + w.Name(some[0])
 	default:
@@ -84,9 +84,9 @@ func (w *Writer) among(some, all []*result.Result) string {
 	}
 }
 
-// nameProtocols lists protocols after the word "protocol" or "protocols", so that a name such as "to" is not read as
+// NameProtocols lists protocols after the word "protocol" or "protocols", so that a name such as "to" is not read as
 // an ordinary word of the sentence.
-func nameProtocols(protocols []string) string {
+func NameProtocols(protocols []string) string {
 	if len(protocols) == 1 {
 		return "protocol " + protocols[0]
 	}
@@ -133,7 +133,7 @@ func (w *Writer) Describe(describe func(*result.Result) string) (sentences []str
 		}
 	}
 	for _, text := range texts {
-		among := strings.TrimSpace(w.among(runs[text], w.Results))
+		among := strings.TrimSpace(w.Among(runs[text], w.Results))
 		if among != "" {
 			text = among + ": " + text
 		}

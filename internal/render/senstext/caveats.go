@@ -6,12 +6,13 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/base/note"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
 )
 
 // caveatsOf words the caveats of questions, except for those that their tables state.
-func caveatsOf(questions []sensreport.Question, detail Detail) []string {
+func caveatsOf(questions []sensreport.Question, detail Detail) (critical, warnings []string) {
 	var async []string
 	// A sentence describes the first of equally serious cases, and a reversal is what a reader will quote.
 	var ofReversals, others caveat.List
@@ -38,5 +39,6 @@ func caveatsOf(questions []sensreport.Question, detail Detail) []string {
 			}
 		}
 	}
-	return append(caveattext.Sentences(slices.Concat(ofReversals, others), detail.Wording), async...)
+	critical, warnings = findings.Writer{Wording: detail.Wording}.OfCaveats(slices.Concat(ofReversals, others)).Sentences(note.SeverityWarning)
+	return critical, append(warnings, async...)
 }

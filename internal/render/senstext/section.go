@@ -26,7 +26,7 @@ func Parts(r *sensreport.Report, q *sensreport.Question, detail Detail) []answer
 	if detail.terminal && len(r.Questions) > 1 { // Elsewhere, each question has a section of its own.
 		all = slices.Insert(all, 0, answer.Part{Heading: q.Scenario})
 	}
-	return append(all, answer.Part{Table: findings(q, detail)},
+	return append(all, answer.Part{Table: findingsTable(q, detail)},
 		answer.Part{Texts: []string{"To reproduce an alternative, add its flags to:"}, Command: q.Command})
 }
 

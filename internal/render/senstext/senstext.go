@@ -214,18 +214,7 @@ func thresholdText(t *sensreport.Threshold) string {
 }
 
 // Factor returns the ratio as a factor.
-func Factor(x sensreport.Ratio) string {
-	switch {
-	case x.Value >= sensreport.MaxRatio:
-		return "≥" + strconv.Itoa(sensreport.MaxRatio) + "×"
-	case x.Value <= 1.0/sensreport.MaxRatio:
-		return "≤0.01×"
-	case x.Value >= 10:
-		return fmt.Sprintf("%.0f×", x.Value)
-	default:
-		return fmt.Sprintf("%.2f×", x.Value)
-	}
-}
+func Factor(x sensreport.Ratio) string { return units.Times(x.Value, sensreport.MaxRatio) }
 
 // effectTable lists the alternatives that move the metric of a single protocol most. It is empty for several.
 func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) layout.Table {
@@ -255,7 +244,7 @@ func asChange(x sensreport.Ratio) string {
 }
 
 // findings tabulates what moves the margin, the alternatives without a verdict, and what did not vary.
-func findings(q *sensreport.Question, detail Detail) layout.Table {
+func findingsTable(q *sensreport.Question, detail Detail) layout.Table {
 	t := layout.Table{Heads: []string{"outcome", "alternatives"}, Prose: 2, Rows: alternativeFindings(only(q, false), detail)}
 	if q.Fixed != nil {
 		t.Add("Fixed as given", strings.Join(q.Fixed, ", "))

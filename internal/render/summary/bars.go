@@ -2,6 +2,7 @@ package summary
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -16,9 +17,6 @@ import (
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
-
-// markedInBars lists the kinds of caveat whose marks in a bar chart need no sentence.
-var markedInBars = []caveat.Kind{caveat.Weaker, caveat.Unstable, caveat.TooShort}
 
 // bars returns a bar chart for each configuration, with a line for each protocol. room is the number of lines
 // available; protocols that do not fit are listed afterwards with their values.
@@ -86,6 +84,7 @@ var (
 		return prose.OrDash(v.Runs[0].Committed, prose.Time(v.Mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })))
 	}}
 	missedColumn     = contextColumn{[2]string{"", "missed"}, 6, func(v *rank.Variant) string { return runtext.ShareCell(result.MissedMetric.Metric, v.Runs...) }}
+	failedColumn     = contextColumn{[2]string{"", "failed"}, 6, func(v *rank.Variant) string { return runtext.ShareCell(result.FailedMetric.Metric, v.Runs...) }}
 	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(v *rank.Variant) string { return units.Rate(v.Throughput().Mean) }}
 )
 
@@ -109,28 +108,35 @@ func boundedLatencyColumn(condition string) (contextColumn, bool) {
 }
 
 // contextColumns returns the main metrics other than the ranked one. For peaks, the load takes the place of one.
-func contextColumns(by rank.By, peaks bool) [3]contextColumn {
+func contextColumns(by rank.By, peaks bool) []contextColumn {
 	switch {
 	case peaks && by.Default():
-		return [3]contextColumn{clientsColumn, p99Column, starvedColumn}
+		return []contextColumn{clientsColumn, p99Column, starvedColumn}
 	case peaks && by.Metric().CountsStarved():
-		return [3]contextColumn{clientsColumn, throughputColumn, p99Column}
+		return []contextColumn{clientsColumn, throughputColumn, p99Column}
 	case peaks:
-		return [3]contextColumn{clientsColumn, throughputColumn, starvedColumn}
+		return []contextColumn{clientsColumn, throughputColumn, starvedColumn}
 	case by.Default():
-		return [3]contextColumn{abortColumn, p99Column, starvedColumn}
+		return []contextColumn{abortColumn, p99Column, starvedColumn}
 	case by.Metric().CountsStarved():
-		return [3]contextColumn{slowestVictimColumn(by.Metric().Class), lateColumn, throughputColumn}
+		return []contextColumn{slowestVictimColumn(by.Metric().Class), lateColumn, throughputColumn}
 	case by == rank.ByAbortRate:
-		return [3]contextColumn{throughputColumn, p99Column, starvedColumn}
+		return []contextColumn{throughputColumn, p99Column, starvedColumn}
 	default:
-		return [3]contextColumn{throughputColumn, abortColumn, starvedColumn}
+		return []contextColumn{throughputColumn, abortColumn, starvedColumn}
 	}
 }
 
 // showsMissed reports whether the missed share takes the place of the starved share, which a deadline usually hides.
 func showsMissed(c *rank.Comparison) bool {
 	return result.HasDeadlines(c.Results...) && c.By != rank.ByMissed && !c.By.Metric().CountsStarved()
+}
+
+// showsFailed reports whether some requests failed, and no other column counts them.
+func showsFailed(c *rank.Comparison) bool {
+	return c.By.Metric().Name != metric.Failed && slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+		return r.Errors > 0 || r.GivenUp+r.TurnedAway > 0 && !result.HasDeadlines(r)
+	})
 }
 
 // remarkColumn is the last column, which says what holds a variant back.
@@ -149,7 +155,7 @@ type columns struct {
 	name, value, half, ratio, bar, overhead int
 	maxValue                                float64 // value of the longest bar
 	by                                      rank.By
-	context                                 [3]contextColumn
+	context                                 []contextColumn
 	remark                                  remarkColumn
 	style                                   layout.Styler
 	compact                                 bool // there is no bar, and the least padding
@@ -168,6 +174,9 @@ func (w *bodyWriter) columns() *columns {
 	cols.ratio = len(cols.ratioHead())
 	if showsMissed(w.Comparison) {
 		cols.context[len(cols.context)-1] = missedColumn
+	}
+	if showsFailed(w.Comparison) {
+		cols.context = append(cols.context, failedColumn)
 	}
 	if w.By == rank.ByWorstClass {
 		cols.remark = worstClassColumn

@@ -52,6 +52,7 @@ func (s *screen) faultColumns(runs []*result.Result, compared bool) []faultColum
 	add(true, runtext.TimeToRecover.Title, availabilityCells(runtext.TimeToRecover))
 	add(some(func(r *result.Result) bool { return r.RecoveryVerdict() == result.Collapsed }), overheadHead, overheadCells)
 	add(!deadlines, "starved", func(v *rank.Variant) (mean, half string) { return starvedColumn.cell(v), "" })
+	add(showsFailed(s.Comparison), metric.Failed, func(v *rank.Variant) (mean, half string) { return failedColumn.cell(v), "" })
 	return all
 }
 

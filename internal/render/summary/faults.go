@@ -4,9 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
@@ -46,23 +44,10 @@ func (s *screen) faultSummary() string {
 			dropColumn(g, column)
 		}
 	}
-	failures := s.failures()
 	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
-	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
-	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
-	planned.caveats = planned.caveats.Without(caveat.Weaker)
-	if showsMissed(faulted) { // That column includes the abandoned requests, and the table has no latencies to qualify.
-		planned.caveats = slices.DeleteFunc(planned.caveats, func(c caveat.Caveat) bool {
-			return c.Kind == caveat.GivenUp && c.Rival == "" && c.Group == ""
-		})
-	} else {
-		remarks += s.Sentences(planned.undefinedStarvation())
-	}
-	if n := len(s.runs.Notes()) - len(runset.LibraryShare(s.Results)) - len(planned.runs.Notes()); n > 0 && failures == "" {
-		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
-	}
-	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), planned.caveatLines(failures == "")+
-		s.Sentences(changingLead(faulted))+planned.starvation()+remarks+planned.closingRemarks(failures == ""))
+	planned := s.of(faulted, s.Printer)
+	return prose.Sections(s.heading("fault"), s.failures(), table, ranktext.OwnSettingLines(s.Comparison, s.Width),
+		s.Sentences(changingLead(faulted))+planned.victims()+s.faultRemarks(compared)+planned.closingRemarks())
 }
 
 func hasBaseline(r *result.Result) bool {
@@ -126,7 +111,7 @@ func (s *screen) faultRemarks(compared bool) (text string) {
 	if !compared && !slices.ContainsFunc(s.Results, needsNoBaseline) {
 		text += s.Style.Faint(s.baselineAdvice())
 	}
-	return text + s.skippedChecks()
+	return text
 }
 
 // baselineAdvice names the flags that add a run without faults. If they would replace the plans of a spec file,

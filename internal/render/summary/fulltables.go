@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -28,9 +27,8 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 	if measured, _ := runset.Paired(results); tables == nil || measured != nil {
 		return Write(w, by, results, width)
 	}
-	s.caveats = s.caveats.Without(caveat.Weaker)
-	failures := s.failures()
-	texts := []string{s.heading(), failures, ranktext.OptimaText(s.Choice(), s.Width), s.Wrap(heading)}
+	s.find()
+	texts := []string{s.heading(), s.failures(), ranktext.OptimaText(s.Choice(), s.Width), s.Wrap(heading)}
 	// The definitions of the rows move below the tables if they would make one too wide.
 	named := namedrows.Any(results)
 	separate := slices.ContainsFunc(tables, func(t namedrows.Table) bool {
@@ -53,7 +51,7 @@ func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.
 		}
 		texts = append(texts, definitions)
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.caveatLines(failures == "")+s.Sentences(s.overloaded())+s.skippedChecks()+s.closingRemarks(failures == ""))...))
+	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.closingRemarks())...))
 	return err
 }
 

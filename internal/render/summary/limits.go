@@ -7,12 +7,13 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -31,6 +32,8 @@ type Limit struct {
 	// Confirmed is nil unless the runs of At have fresh seeds, which the search for the boundary did not use. It then
 	// has the 95% confidence interval of each metric of the condition in these runs.
 	Confirmed []result.Interval
+	// Provisional says that the search was interrupted before it had established Carried.
+	Provisional bool
 }
 
 // LoadSearch is the outcome of raising the load until a condition becomes true.
@@ -47,14 +50,7 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	var notes []result.Note
-	if runs := s.atLimits(); runs != nil {
-		ranked := sc.of(rank.AtOwnLoads(s.Limits[0].Load, runs), p)
-		ranked.runs.Set = sc.With(runs) // the name of a run includes its load
-		notes = ranked.decisiveNotes("--details")
-	}
 	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
-		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(notes)...)),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
@@ -74,7 +70,7 @@ func (l *Limit) nearest() []*result.Result {
 	return l.At
 }
 
-// Table has a row for each limit, and the caveats of the runs at these limits.
+// Table has a row for each limit, and the findings of the runs at these limits.
 func (s *LoadSearch) Table(width int) string {
 	title := "Highest load before " + s.Condition + "\n"
 	limits := slices.DeleteFunc(slices.Clone(s.Limits), func(l Limit) bool { return len(l.At)+len(l.Beyond) == 0 })
@@ -101,9 +97,9 @@ func (s *LoadSearch) Table(width int) string {
 		l := &limits[i]
 		g.Add(slices.Concat(all.QualifiedLabel(l.nearest()[0]), l.carriedCells(by), l.confirmedCells(confirmed), l.passedCells(s.Until))...)
 	}
-	p, caveats := prose.Printer{Width: width}, ranktext.CaveatsOf(rank.AtOwnLoads(limits[0].Load, s.atLimits()).Conclusion())
-	return p.Sentences(caveattext.Sentences(caveats.Only(caveat.ClientLimit), nil)) + title + g.Text(width) +
-		p.Sentences(append(method, caveattext.Sentences(caveats.Without(caveat.ClientLimit, caveat.Failed), nil)...))
+	p := prose.Printer{Width: width}
+	critical, warnings := findings.Writer{}.Of(rank.AtOwnLoads(limits[0].Load, s.atLimits())).Beside(caveat.Failed).Lines(note.SeverityWarning)
+	return p.Sentences(critical) + title + g.Text(width) + p.Sentences(append(method, warnings...))
 }
 
 // Records returns the limits as a result file has them.
@@ -137,12 +133,18 @@ func (s *LoadSearch) Records() (records []result.LoadLimit) {
 }
 
 func (l *Limit) carriedCells(by rank.By) []string {
+	if l.Carried == 0 && l.Provisional {
+		return []string{"not yet known", "–"}
+	}
 	if l.Carried == 0 {
 		return []string{"none", "–"}
 	}
 	load := units.Plural(l.Carried, "client")
 	if l.Load == "rate" {
 		load = strconv.Itoa(l.Carried) + " arrivals/s"
+	}
+	if l.Provisional {
+		load += " (unconfirmed)"
 	}
 	rate, _ := metric.Mean(by.Metric(), l.At) // every run has a throughput and a goodput
 	return []string{load, units.Rate(rate) + "/s"}
@@ -173,17 +175,19 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 	switch state := steady.Under(until, runs...); {
 	case state.Failure != nil:
 		return "run failed: " + label.Verdict(state.Failure.Verdict)
+	case state.Has(outcome.Collapse | outcome.OverCapacity):
+		return state.Kind()
 	case state.Saturated != nil:
 		return "saturated at " + units.Rate(steady.CompletionRate(state.Saturated)) + "/s"
-	case state.Kind == steady.TooShort:
+	case state.Has(outcome.TooShort):
 		return "too short to tell if stable"
-	case state.Kind == steady.Unstable:
+	case state.Has(outcome.Unstable):
 		return "unstable (growing backlog)"
 	}
 	var values []string
 	for _, x := range until {
-		if metric.HiddenByOverload(x.Metric, runs...) {
-			return runtext.Overload(runs...)
+		if why := runtext.Hidden(x.Metric, runs...); why != "" {
+			return why
 		}
 		text := x.Metric.FormatUndefined()
 		if v, defined := metric.Mean(x.Metric, runs); defined {

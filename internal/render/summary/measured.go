@@ -3,15 +3,11 @@ package summary
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
-	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/caltext"
 	"interleave/internal/render/prose"
@@ -25,9 +21,9 @@ const predictedName = "  predicted"
 
 // measuredSummary is the summary of measurements, each with its prediction on the next line. Each side is ranked on its
 // own. It shows every row, however many there are.
-func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.Printer) string {
+func measuredSummary(all *screen, measured, predicted []*result.Result) string {
+	by, p := all.By, all.Printer
 	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
-	by = s.By
 	accuracy := accuracyOf(s.Comparison, model.Comparison)
 	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
 	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
@@ -59,18 +55,14 @@ func measuredSummary(by rank.By, measured, predicted []*result.Result, p prose.P
 		}
 		tables = append(tables, text)
 	}
-	adviseDuration(model.caveats, predicted)
-	s.caveats = append(s.caveats, model.caveats...).Without(markedInBars...)
+	s.found = all.found
 	failures := s.failures() + model.failures()
 	table := cols.heads() + prose.Sections(tables...)
-	if !showsMissed(s.Comparison) {
-		table += s.Sentences(s.undefinedStarvation())
-	}
 	if verdicts := recoveries(s.Comparison, model.Comparison); verdicts.Rows != nil {
 		table = prose.Sections(verdicts.Text(s.Width), table)
 	}
 	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
-		s.Sentences(s.runs.Machines())+s.remarks(failures == ""))
+		s.Sentences(s.runs.Machines())+s.remarks())
 }
 
 // recoveries sets the measured verdict of each open loop with a surge beside the predicted one.
@@ -97,24 +89,6 @@ func nameWithSettings(c *rank.Comparison, conf *rank.Configuration, v *rank.Vari
 		return v.Name
 	}
 	return v.Name + ", " + ranktext.Title(conf)
-}
-
-// adviseDuration replaces the advice to let a prediction extend itself, because a measurement has a fixed length.
-func adviseDuration(caveats caveat.List, predicted []*result.Result) {
-	const factor = 4
-	var longest time.Duration
-	for _, r := range predicted {
-		longest = max(longest, time.Duration(r.WarmupNS+r.WindowNS))
-	}
-	longer := note.Changes{}.Set("duration", units.Duration(max(factor*longest, time.Second).Round(time.Second)))
-	if predicted[0].Settings().Duration == 0 {
-		longer = longer.Omit("requests")
-	}
-	for i, c := range caveats {
-		if slices.ContainsFunc(c.Advice.List(), func(change note.Change) bool { return change.Setting == "extend" }) {
-			caveats[i].Advice = longer
-		}
-	}
 }
 
 // pairedColumns returns columns that fit both sides, and end with the error of a prediction.
@@ -192,7 +166,7 @@ func PredictionErrors(by rank.By, measured, predicted []*result.Result) (byMetri
 	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
 	accuracy := accuracyOf(c, model)
 	rows := &pageTable{Comparison: c, view: &rank.View{Comparison: c}, columns: []pageColumn{metricColumn(c.Conclusion()), predictionColumn(model)}}
-	if judgedByFaults(model) {
+	if model.JudgedByFaults() {
 		rows.columns[0] = textColumn(runtext.TimeToRecover.Title, recoveryCell)
 	}
 	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared()))), rows.byRow(len(measured))
@@ -205,7 +179,7 @@ func predictionColumn(model *rank.Comparison) pageColumn {
 		switch {
 		case rivals == nil:
 			return answer.Cell{Text: "–"}
-		case judgedByFaults(model):
+		case model.JudgedByFaults():
 			return answer.Cell{Text: recoveryCell(&prediction)}
 		}
 		m, cell := model.By.Metric(), answer.Cell{Text: ranktext.ValueCell(&prediction)}

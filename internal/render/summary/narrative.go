@@ -6,14 +6,16 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -30,17 +32,17 @@ const starvedShown = 20
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
 	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth, Wording: wording})
-	failures := s.failures()
+	failures, found := s.failures(), findings.Writer{Wording: wording}.Of(c).Beside(caveat.Failed)
 	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with a prediction.
 		results, c = measured, rank.Compare(c.By, measured)
 		s = newScreen(c, s.Printer)
 	}
 	n := &Narrative{
 		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: failures,
-		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(s.runs.Notes()), Placements: s.runs.Placements(),
+		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(found.Notes()), Placements: s.runs.Placements(),
 	}
-	n.Notes = append(n.Notes, s.undefinedStarvation()...)
-	for _, item := range []string{s.seeds(), s.missing()} {
+	n.Notes = append(n.Notes, runtext.UndefinedStarvation(metric.All, s.Results)...)
+	for _, item := range []string{s.seeds(), ranktext.Missing(c)} {
 		if item != "" {
 			n.Settings += " · " + item
 		}
@@ -48,9 +50,8 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
-	s.caveats = s.caveats.Without(caveat.Failed)
-	n.Headline = slices.Concat(caveattext.Sentences(s.caveats.Only(caveat.ClientLimit), wording), findings(c), s.qualifications(),
-		caveattext.Sentences(s.caveats.Without(caveat.ClientLimit), wording))
+	critical, others := slices.DeleteFunc(found, func(f findings.Finding) bool { return f.Note.Kind != "" }).Sentences(note.SeverityWarning)
+	n.Headline = slices.Concat(critical, conclusionOf(c), others)
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })
@@ -58,9 +59,6 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {
 			n.Starved = append(n.Starved, s.runs.Explain(r)...)
 		}
-	}
-	if overloaded := ranktext.Overloaded(c); overloaded != "" {
-		n.Headline = append(n.Headline, overloaded+".")
 	}
 	for _, texts := range [][]string{n.Headline, n.Notes, n.Starved} {
 		for i := range texts {

@@ -181,7 +181,9 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 }
 
 func TestUpperBoundInALoadSearch(t *testing.T) {
-	text := (&LoadSearch{Condition: "p99 > 1s", Runs: besideUpperBound("2pl")}).Text(prose.Printer{Width: 120})
+	runs := besideUpperBound("2pl")
+	limits := []Limit{{Load: "clients", Carried: 1, At: runs[:1]}, {Load: "clients", Carried: 1, At: runs[1:]}}
+	text := (&LoadSearch{Condition: "p99 > 1s", Runs: runs, Limits: limits}).Text(prose.Printer{Width: 120})
 	if want := "Protocol none guarantees no isolation. Anomalies in 1 run: lost-update"; !strings.Contains(text, want) {
 		t.Errorf("no %q in\n%s", want, text)
 	}

@@ -36,7 +36,7 @@ func secondaryColumn(conclusion *rank.Conclusion) pageColumn {
 	c := metricColumn(conclusion)
 	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
 		cell := c.cell(conf, v)
-		if cell.Mark == answer.Best {
+		if cell.Mark == answer.Best && conclusion.Standings[conf].Leaders[0].FlatteredBy() == 0 {
 			return answer.Cell{Text: cell.Text, Mark: answer.Best}
 		}
 		return answer.Cell{Text: cell.Text}
@@ -52,6 +52,9 @@ func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 			t.others = append(t.others, other.Conclusion())
 			t.columns = append(t.columns, column(t.others[len(t.others)-1]))
 		}
+	}
+	if showsFailed(t.Comparison) {
+		t.columns = append(t.columns, textColumn(result.FailedMetric.Title(), failedColumn.cell))
 	}
 	remark := overheadColumn
 	if t.HasPeak() {

@@ -33,7 +33,7 @@ type pageTable struct {
 
 func newPageTable(s *screen, view *rank.View) *pageTable {
 	t := &pageTable{Comparison: s.Applicable(), view: view}
-	if judgedByFaults(s.Comparison) {
+	if s.JudgedByFaults() {
 		t.Comparison = s.OnlyFaulted()
 		t.addFaults(s)
 		return t
@@ -68,18 +68,18 @@ func (t *pageTable) caveats() (all caveat.List) {
 	return all
 }
 
-// edge warns if the best value of a row in first place may lie beyond the range, or returns "".
-func (t *pageTable) edge() string {
+// edge warns if the best value of a row in first place may lie beyond the range.
+func (t *pageTable) edge() []string {
 	if t.choice == nil || t.choice.OfValues { // The sentence on a single row says so itself.
-		return ""
+		return nil
 	}
 	for _, conf := range slices.Backward(t.Configurations) {
 		top := &conf.Contenders()[0]
 		if o := t.choice.OptimumOf(top); o != nil && o.MayLieBeyond() {
-			return "Edge of the range: " + prose.Quoted(top.PlainName) + " may do better beyond " + ranktext.PointTitle(top.Point) + "; widen the sweep"
+			return []string{"Edge of the range: " + prose.Quoted(top.PlainName) + " may do better beyond " + ranktext.PointTitle(top.Point) + "; widen the sweep."}
 		}
 	}
-	return ""
+	return nil
 }
 
 func (t *pageTable) table() (out answer.Table) {
@@ -97,7 +97,7 @@ func (t *pageTable) table() (out answer.Table) {
 }
 
 func (t *pageTable) isGrid() bool {
-	return len(t.Swept) > 1 && len(t.Configurations) > pageColumns && !judgedByFaults(t.Comparison)
+	return len(t.Swept) > 1 && len(t.Configurations) > pageColumns && !t.JudgedByFaults()
 }
 
 func (t *pageTable) condensed() answer.Table {

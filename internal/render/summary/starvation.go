@@ -1,10 +1,8 @@
 package summary
 
 import (
-	"slices"
 	"strconv"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -44,36 +42,11 @@ var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.V
 	return runset.WorstClass(v.Runs)
 }, true}
 
-// starvation says who starves and why, and which variants are overloaded.
-func (s *screen) starvation() string {
-	return s.victims() + s.Sentences(s.overloaded())
-}
-
-// overloaded is silent if the overloaded variants are all unstable, which says more.
-func (s *screen) overloaded() []string {
-	stable := func(o rank.Overload) bool { return o.Variant.Exclusion() != rank.Collapsed }
-	if !slices.ContainsFunc(s.Overloads(), stable) {
-		return nil
-	}
-	return []string{ranktext.Overloaded(s.Comparison)}
-}
-
-// needsNoLine reports whether a caveat already states a victim, or its share is negligible and not what is ranked.
-func (s *screen) needsNoLine(v rank.Victim) bool {
-	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
-		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && rank.Negligible(metric.Share, c.Value, v.Share)
-		if statesAll && (c.Group == "" || c.Group == v.Class) {
-			return true
-		}
-	}
-	return v.Share <= rank.NegligibleShare && !v.Unbounded && !s.By.Metric().CountsStarved()
-}
-
 // victims covers each variant if there are several classes, and otherwise the worst.
 func (s *screen) victims() string {
-	title, rows := ranktext.StarvedClasses(s.Comparison, s.needsNoLine)
+	title, rows := ranktext.StarvedClasses(s.Comparison, rank.Victim.Unremarkable)
 	if rows == nil {
-		if worst, in := s.WorstStarvation(); in == nil || s.needsNoLine(worst) {
+		if worst, in := s.WorstStarvation(); in == nil || worst.Unremarkable() {
 			return ""
 		}
 		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
@@ -92,14 +65,6 @@ func (s *screen) victims() string {
 		text += prose.Wrap(name+" "+row[1], s.Width, "    ") + "\n"
 	}
 	return text
-}
-
-// undefinedStarvation explains a dash in place of the starved share.
-func (s *screen) undefinedStarvation() []string {
-	if m := s.By.Metric(); m.CountsStarved() {
-		return runtext.UndefinedStarvation(m.Class, s.Results)
-	}
-	return runtext.UndefinedStarvation(metric.All, s.Results)
 }
 
 // manyAttempts reports the number of requests over --starvation-attempts, if the user gave that

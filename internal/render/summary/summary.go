@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/suggest"
@@ -27,27 +25,22 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
-	all := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width))
+	all := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width)).find()
 	// Measured failures of nodes, as of etcd, need the columns of the fault table.
 	if measured, predicted := runset.Paired(result.Printable(results)); measured != nil && !slices.ContainsFunc(measured, (*result.Result).HadFailures) {
-		_, err := io.WriteString(w, measuredSummary(by, measured, predicted, all.Printer))
+		_, err := io.WriteString(w, measuredSummary(all, measured, predicted))
 		return err
 	}
-	if judgedByFaults(all.Comparison) {
+	if all.JudgedByFaults() {
 		_, err := io.WriteString(w, all.faultSummary())
 		return err
 	}
 	s := all.of(all.Applicable(), all.Printer)
-	if s.By.Metric().CountsStarved() && s.undefinedStarvation() != nil {
-		s.caveats = s.caveats.Without(caveat.Undefined)
-	}
-	unmarked := s.caveats.Only(markedInBars...) // in a table
-	s.caveats = s.caveats.Without(markedInBars...)
 	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
-	remarks := plain.remarks(failures == "")
+	remarks := plain.remarks()
 	choice := s.Choice()
 	// The headline names the best values of a single protocol under up to two sets of conditions.
 	tabulated := choice != nil && (!choice.OfValues || len(choice.Configurations) > 2)
@@ -72,16 +65,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			best, body = "", summaryBody{text: best, isGrid: true}
 		}
 	}
-	if !body.isGrid { // Other forms have a heading for these rows.
-		unmarked = unmarked.Without(caveat.Weaker)
-	}
-	if !body.isBars && !body.marksAll {
-		body.text += s.Sentences(caveattext.Sentences(unmarked, s.Wording))
-	}
-	if body.isBars && !showsMissed(s.Comparison) || s.By.Metric().CountsStarved() { // other tables have no starved share
-		body.text += s.Sentences(s.undefinedStarvation())
-	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, best, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks(failures == "")))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, best, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks()))
 	return err
 }
 
@@ -97,7 +81,6 @@ func (s *screen) atBestValues() string {
 type summaryBody struct {
 	text           string
 	isBars, isGrid bool
-	marksAll       bool // it is a table with a cell for every variant
 }
 
 // bodyWriter lays out the ranking itself, as bars or as a table.

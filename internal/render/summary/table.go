@@ -39,7 +39,7 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 		title += "; main overhead (% of latency) at " + last
 	}
 	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order)
-	return summaryBody{text: text, marksAll: n == len(w.Configurations) && len(order) == len(w.Rows())}
+	return summaryBody{text: text}
 }
 
 func (w *bodyWriter) tableTitle(setting string) string {

@@ -1,6 +1,8 @@
 package summary
 
 import (
+	"slices"
+
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
@@ -59,18 +61,21 @@ func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text st
 // missedValue formats the value of a run that misses a threshold. It adds the exact value if rounding
 // makes it look like the bound.
 func missedValue(t metric.Comparison, m regress.Miss) string {
+	if o := m.Run.Outcome(); o != 0 && slices.Contains([]string{"unsteady", "unstable", "overloaded", "collapsed"}, t.Metric.Name) {
+		return "the outcome is " + o.Kind()
+	}
 	if !m.Defined {
 		return t.Metric.FormatUndefined()
 	}
 	if m.Overloaded {
-		return runtext.Overload(m.Run)
+		return runtext.Hidden(t.Metric, m.Run)
 	}
 	v := m.Value
 	text := t.Metric.Format(v)
 	if v == t.Bound || text != t.Metric.Format(t.Bound) {
 		return text
 	}
-	exact := prose.Exact(v)
+	exact := units.Exact(v)
 	if t.Metric.Unit == metric.Time {
 		exact += " ns"
 	}

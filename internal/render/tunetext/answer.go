@@ -9,9 +9,10 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
-	"interleave/internal/render/caveattext"
+	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 )
@@ -50,7 +51,7 @@ func (w writer) answer() answer.Answer {
 		all = append(all, caveats(w.Report, group).In(scenario)...)
 		for _, b := range group {
 			t.Rows = append(t.Rows, w.row(b))
-			if lines := findings(w.Report, b, w.wording); lines != nil {
+			if lines := remarks(w.Report, b, w.wording); lines != nil {
 				a.Caveats = append(a.Caveats, w.quoted(b.Label())+scope+": "+strings.Join(lines, " "))
 			}
 			if b.Asynchronous && !slices.Contains(a.Caveats, label.AsyncNote) {
@@ -61,7 +62,9 @@ func (w writer) answer() answer.Answer {
 			}
 		}
 	}
-	a.Caveats = append(caveattext.SentencesAdvising(repeatWith, all, w.wording), a.Caveats...)
+	advise := func(remedy note.Changes) string { return "; " + w.wording.Render(remedy.Advise(repeatWith)) }
+	critical, warnings := findings.Writer{Wording: w.wording, Advise: advise}.OfCaveats(all).Sentences(note.SeverityWarning)
+	a.Critical, a.Caveats = critical, append(warnings, a.Caveats...)
 	a.Tables = []answer.Table{t}
 	return a
 }

@@ -75,7 +75,7 @@ func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 }
 
 // caveats returns those that go with the rows of a scenario. They leave out the reasons for a
-// rejection, which findings gives, and asynchronous replication, which has a note of its own.
+// rejection, which remarks gives, and asynchronous replication, which has a note of its own.
 func caveats(r *tunereport.Report, group []*tunereport.Best) caveat.List {
 	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
@@ -212,8 +212,8 @@ func Failures(r *tunereport.Report, style layout.Styler) (all []answer.Part) {
 	return all
 }
 
-// findings explains the status of a search, and says what its choice costs.
-func findings(r *tunereport.Report, b *tunereport.Best, wording message.Renderer) (lines []string) {
+// remarks explains the status of a search, and says what its choice costs.
+func remarks(r *tunereport.Report, b *tunereport.Best, wording message.Renderer) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, wording.Sprintf(format, args...)) }
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	lengthen := message.Sprintf("raise %v", message.Setting("requests"))

@@ -12,6 +12,7 @@ export type Methods = {
 
 export interface Answer {
 	Sentence: string
+	Critical: Array<string>
 	Facts: Array<string>
 	Tables: Array<Table>
 	Caveats: Array<string>

@@ -50,6 +50,7 @@ export class Results {
 		const sections = [...page.sections.map(section => ({title: section.title, body: content(section)})), ...notes(view)]
 		return [
 			h('h1', {class: stale ? 'muted' : undefined}, withNames(view.answer.Sentence)),
+			...view.answer.Critical.map(text => h('p', {class: stale ? 'muted' : 'bad'}, withNames(text))),
 			h('div', {class: 'head'}, step.done && !stale && facts(step), status),
 			h('div', {class: 'actions row'},
 				history,

@@ -1,4 +1,4 @@
-package runtext
+package findings
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
 
@@ -19,7 +20,7 @@ var retiredNotes = map[note.Kind]func(biased, all []*result.Result) (scope strin
 		if !isUnfair(biased, all) {
 			return ""
 		}
-		return nameProtocols(biasedProtocols(biased))
+		return runtext.NameProtocols(biasedProtocols(biased))
 	},
 	note.CoordinatorLog: func(biased, all []*result.Result) string {
 		// If every other protocol is a system with its own commit protocol, switching to two-phase commit would not
@@ -30,7 +31,7 @@ var retiredNotes = map[note.Kind]func(biased, all []*result.Result) (scope strin
 		if !isUnfair(biased, all) || !slices.ContainsFunc(rankedRuns(all), twoPhaseRival) {
 			return ""
 		}
-		return nameProtocols(biasedProtocols(biased))
+		return runtext.NameProtocols(biasedProtocols(biased))
 	},
 	note.ImmediateWrites: func(biased, all []*result.Result) string {
 		buffersWrites := func(r *result.Result) bool { return r.Settings().BuffersWrites }

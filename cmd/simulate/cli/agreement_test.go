@@ -1,0 +1,202 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"html"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/note"
+	"interleave/internal/experiment/fuzzer"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/testutil/suite"
+	"interleave/reports"
+	runresult "interleave/reports/result"
+	"interleave/sim"
+)
+
+// outputs has what simulate report makes of some results.
+type outputs struct {
+	file  runresult.File
+	texts map[string]string // in lower case, without markup or line breaks
+	csv   string
+	meets func(condition string) bool
+}
+
+var markup = regexp.MustCompile("<[a-z/][^>]*>|`")
+
+func plainWords(text string) string {
+	return strings.ToLower(oneLine(strings.ReplaceAll(text, "`", "")))
+}
+
+func outputsOf(t *testing.T, path, metric string) *outputs {
+	report := func(flags ...string) (string, string, int) {
+		if metric != "" {
+			flags = append(flags, "--metric", metric)
+		}
+		return command(sim.Run, "", append([]string{"report", path}, flags...)...)
+	}
+	dir := t.TempDir()
+	terminal, _, _ := report("--html", dir+"/report.html", "--figures", dir+"/figures")
+	firstScreen, _, _ := strings.Cut(fileText(t, dir+"/report.html"), "</section>")
+	csv, notes, _ := report("--format", "csv")
+	stored, _, _ := report("--format", "json")
+	return &outputs{
+		file: resultFile(t, stored), csv: csv,
+		texts: map[string]string{
+			"terminal": plainWords(terminal), "report": plainWords(html.UnescapeString(markup.ReplaceAllString(firstScreen, ""))),
+			"captions": plainWords(textOfFiles(t, dir+"/figures/captions.txt")), "notes of CSV": plainWords(notes),
+		},
+		meets: func(condition string) bool {
+			_, errs, _ := report("--require", condition)
+			return strings.Contains(errs, "met     ")
+		},
+	}
+}
+
+// denials has words of the terminal, and the conditions that they rule out.
+var denials = []struct {
+	words      *regexp.Regexp
+	conditions []string
+}{
+	{regexp.MustCompile(`overloaded`), []string{"overloaded < 1"}},
+	{regexp.MustCompile(`overloaded: `), []string{"starved_worst < 1%"}},
+	{regexp.MustCompile(`unstable|livelocked|collapse`), []string{"unstable < 1", "unsteady < 1", "p50 < 1000h"}},
+	{regexp.MustCompile(`collapse`), []string{"collapsed < 1"}},
+	{regexp.MustCompile(`no recovery:|collapse|still d`), []string{"recovery_ns < 1000h"}},
+	{regexp.MustCompile(`not in steady state`), []string{"unsteady < 1"}},
+	{regexp.MustCompile(`% of (its|the) requests`), []string{"failed < 1%", "p99 < 1000h"}},
+}
+
+// contradictions returns the respects in which the outputs disagree.
+func (o *outputs) contradictions() (all []string) {
+	for _, f := range o.file.Findings {
+		// The first two kinds have sections of their own, and several departures are only counted.
+		if f.Severity == "info" || slices.Contains([]string{"failed", "weaker", "design-departure"}, f.Kind) {
+			continue
+		}
+		words := cmp.Or(caveattext.Mark(caveat.Kind(f.Kind)), fmt.Sprintf("%.30s", strings.TrimPrefix(plainWords(f.Text), "note: ")))
+		for name, text := range o.texts {
+			sharesLine := f.Remedy != note.Changes{} && strings.Contains(text, strings.ReplaceAll(f.Kind, "-", " "))
+			statesEach := name == "captions" && f.Kind == "baseline-notes"
+			if !strings.Contains(text, words) && !sharesLine && !statesEach {
+				all = append(all, fmt.Sprintf("only JSON, and not the %s, has %q", name, f.Text))
+			}
+		}
+	}
+	if len(o.file.Runs) > 1 {
+		return all
+	}
+	r, healthy := o.file.Runs[0], o.file.Outcomes[0].Kind == "ok"
+	for _, d := range denials {
+		for _, condition := range d.conditions {
+			if words := d.words.FindString(o.texts["terminal"]); words != "" && (healthy || o.meets(condition)) {
+				all = append(all, fmt.Sprintf("the terminal says %q, but the outcome is ok or %s is met", words, condition))
+			}
+		}
+	}
+	for name, flag := range map[string]bool{"unsteady": r.Unsteady != "", "unstable": r.Unstable, "overloaded": r.Overloaded} {
+		if strings.Contains(o.csv, ",all,"+name+",1,") != flag || o.meets(name+" < 1") == flag || flag && healthy {
+			all = append(all, "JSON, CSV and --require differ in "+name)
+		}
+	}
+	if !healthy && !slices.ContainsFunc(o.file.Findings, func(f runresult.Finding) bool { return caveattext.Mark(caveat.Kind(f.Kind)) != "" }) {
+		all = append(all, "no caveat states the outcome "+o.file.Outcomes[0].Kind)
+	}
+	return all
+}
+
+// heavyRun draws a short run near or beyond its capacity, which few cases of the fuzzer are.
+func heavyRun(seed int) string {
+	random := rand.New(rand.NewPCG(uint64(seed), 0))
+	line := fmt.Sprint("run --distribution zipfian --keys 500 --ops 4 --duration 2s --seed ", seed)
+	for _, choices := range [][]string{
+		{"--protocol 2pl", "--protocol occ", "--protocol to", "--protocol 2pl-woundwait"},
+		{
+			"--replication quorum --clients 300", "--replication quorum --rate 1500", "--replication quorum --rate 2000 --max-open 50",
+			"--replication quorum --rate 400 --clients 200 --fault surge=6:clients@700ms+300ms", "--replication quorum --rate 1200 --fault surge=2:clients@1s+200ms",
+			"--clients 300 --think exp:700ms --fault slow-disk=30:n1@800ms+300ms", "--rate 200 --fault crash:n1@1s",
+		},
+		{"", "", "--max-attempts 3", "--deadline 300ms", "--mpl 8", "--classes hi:1:ops=4;lo:1:ops=4 --priority hi=1"},
+	} {
+		line += " " + choices[random.IntN(len(choices))]
+	}
+	return line
+}
+
+func simulatedOutputs(t *testing.T, args ...string) *outputs {
+	stored, errs, code := command(sim.Run, "", append(args, "--format", "json")...)
+	if code == exitBadInput {
+		t.Fatal(errs)
+	}
+	return outputsOf(t, saved(t, "results.json", stored), "")
+}
+
+func TestOutputsAgree(t *testing.T) {
+	space := fuzzer.Space{Seed: 1, Protocols: []string{"2pl", "occ", "to", "si", "2pl-nowait", "calvin", "spanner"}}
+	for n := 1; n <= suite.Choose(t, 4, 60); n++ {
+		c, err := space.Case(n)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run, err := c.Run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := sim.Run(t.Context(), run, sim.Options{})
+		var stored strings.Builder
+		if err != nil || reports.WriteJSON(&stored, []*reports.Result{r}, "") != nil {
+			t.Fatal(err)
+		}
+		for _, o := range []*outputs{outputsOf(t, saved(t, "results.json", stored.String()), ""), simulatedOutputs(t, strings.Fields(heavyRun(n))...)} {
+			t.Log("outcome:", o.file.Outcomes[0].Kind)
+			if problems := o.contradictions(); problems != nil {
+				t.Errorf("%s:\n%s", o.file.Runs[0].Command, strings.Join(problems, "\n"))
+			}
+		}
+	}
+}
+
+const skewed = "run --replication quorum --distribution zipfian "
+
+func TestOverloadUnderFaultsFailsItsConditions(t *testing.T) {
+	o := simulatedOutputs(t, strings.Fields(skewed+"--protocol 2pl --theta 0.9 --rate 700 --clients 100 --fault surge=2:clients@2s+500ms --duration 5s")...)
+	if r := o.file.Runs[0]; !r.Overloaded || !r.Unstable || o.contradictions() != nil {
+		t.Errorf("overloaded %v, unstable %v, %q", r.Overloaded, r.Unstable, o.contradictions())
+	}
+	// The comparison of outputs must notice a condition that passes, and a finding that is lost.
+	o.meets, o.texts["report"] = func(string) bool { return true }, ""
+	if got := fmt.Sprint(o.contradictions()); !strings.Contains(got, "overloaded < 1 is met") || !strings.Contains(got, "not the report") {
+		t.Errorf("the contradictions are %s", got)
+	}
+}
+
+func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
+	sql := "run --protocol postgres --replication none --clients 16 --duration 3s --schema " +
+		saved(t, "schema.sql", "create table seat (id int primary key, sold int); insert into seat values (1, 0);") + " --sql "
+	const impatient = "begin;\nset local lock_timeout = '10ms';\nupdate seat set sold = sold + 1 where id = 1;\n\\sleep 20 ms\ncommit;\n"
+	for _, c := range []struct{ line, words, met, missed string }{
+		{"run --protocol 2pl,occ --distribution uniform --clients 4 --fault crash:n1@5s --requests 300", "use --duration 10s without --requests", "failed = 0", "outages < 1"},
+		{sql + saved(t, "impatient.sql", impatient), "errors ended 96% of the requests", "failed > 95%", "p99 < 50ms"},
+		{sql + saved(t, "declines.sql", "begin;\nselect sold from seat;\n\\sleep 20 ms\nrollback;\n"), "no commits", "failed = 0", "rolled_back = 0"},
+		{skewed + "--protocol occ --max-attempts 3", "gave up", "p50 < 1s", "p99 < 1s"},
+		{skewed + "--protocol 2pl-woundwait --classes hi:1:ops=10;lo:1:ops=10 --priority hi=1 --clients 300", "class lo, 73% late", "hi.starved < 0.1%", "starved_worst < 0.1%"},
+		{skewed + "--protocol 2pl-nowait --theta 0.99 --fresh-keys", "retries escape the contended keys", "failed = 0", "abort_ratio < 50%"},
+	} {
+		o := simulatedOutputs(t, strings.Fields(c.line)...)
+		for name, text := range o.texts {
+			if !strings.Contains(text, c.words) {
+				t.Errorf("%s: no %q in the %s: %.1500s", c.line, c.words, name, text)
+			}
+		}
+		if !o.meets(c.met) || o.meets(c.missed) {
+			t.Errorf("%s: want %s to be met, and %s to be missed", c.line, c.met, c.missed)
+		}
+	}
+	wantOutput(t, "run --max-attempts 3 --require missed<1%", exitBadInput, "the metric failed")
+}

@@ -1,0 +1,205 @@
+package cli
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/caveat"
+	runoutcome "interleave/internal/analysis/outcome"
+	"interleave/internal/base/note"
+	"interleave/internal/render/findings"
+	"interleave/internal/testutil/suite"
+	"interleave/reports"
+	runresult "interleave/reports/result"
+	"interleave/sim"
+	"interleave/txnproto/history"
+)
+
+// A new symptom, or a new kind of caveat or of other finding, fails this test until it has an example. A new kind of note gets
+// one by itself.
+func TestFindingsReachEveryOutput(t *testing.T) {
+	t.Run("caveats", testCaveats)
+	t.Run("outcomes", testOutcomes)
+	t.Run("notes", testNotes)
+	t.Run("others", testOtherFindings)
+	t.Run("headlines", testHeadlines)
+}
+
+// outputsOfRuns returns the main outputs that have the runs themselves. A search stores only caveats. With ranking, it leaves
+// out those that rank nothing.
+func outputsOfRuns(ranking bool) []caveatOutput {
+	names := []string{"run --format answer", "run --format table", "run --html", "run --figures", "run --format csv", "run --format json", "webexperiment"}
+	if !ranking {
+		names = append(names, "compare --format text", "nightly")
+	}
+	return slices.DeleteFunc(caveatOutputs(), func(o caveatOutput) bool { return !slices.Contains(names, o.name) })
+}
+
+// wantAdded checks that the flaw of an example adds some words to the outputs. The default suite takes one output, which k
+// selects.
+func wantAdded(t *testing.T, outputs []caveatOutput, k int, e caveatExample, words string) {
+	t.Helper()
+	for i, o := range outputs {
+		if !suite.Samples(t, len(outputs), k, i) {
+			continue
+		}
+		count := func(text string) int { return strings.Count(strings.ToLower(oneLine(text)), words) }
+		if text := o.render(t, e); count(text) == 0 || words != noteMarker && count(text) <= count(o.render(t, e.flawless())) {
+			t.Errorf("%s: the flaw adds no %q to:\n%.2500s", o.name, words, text)
+		}
+	}
+}
+
+func testOutcomes(t *testing.T) {
+	examples := map[runoutcome.Outcome]struct {
+		flaw        func(*reports.Result)
+		words, gate string
+	}{
+		runoutcome.NoProgress:     {func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked }, "livelock", "unstable<1"},
+		runoutcome.GrowingBacklog: {caveatExamples[caveat.Unstable].flaw, "does not sustain", "unstable<1"},
+		runoutcome.FailedCheck:    {caveatExamples[caveat.Failed].flaw, "failed", ""}, // the command fails without a condition
+		runoutcome.Collapse:       {endsIn(runresult.Collapsed), "collapse:", "unstable<1"},
+		runoutcome.OverCapacity:   {endsIn(runresult.Overloaded), "no recovery:", "overloaded<1"},
+		runoutcome.NoRecovery:     {endsIn(runresult.Draining), "no recovery:", "recovery_ns<1h"},
+		runoutcome.TooShort:       {caveatExamples[caveat.TooShort].flaw, "too short:", "unstable<1"},
+		runoutcome.MostlyLate:     {func(r *reports.Result) { r.Starvation = lateRequests(9000) }, "overloaded:", "starved<1%"},
+		runoutcome.LateClass:      {caveatExamples[caveat.Overloaded].flaw, "class long, 80% late", "starved_worst<1%"},
+		runoutcome.FailedRequests: {caveatExamples[caveat.Errors].flaw, "failed requests:", "p99<1h"},
+		runoutcome.Trend:          {transient, "not in steady state", "unsteady<1"},
+		runoutcome.ShortWindow:    {caveatExamples[caveat.ShortWindow].flaw, "short window:", ""}, // no metric claims the opposite
+	}
+	for k, name := range runoutcome.All.Symptoms() {
+		t.Run(name, func(t *testing.T) {
+			c, ok := examples[1<<k]
+			if !ok {
+				t.Fatal("add an example")
+			}
+			e := caveatExample{flaw: func(r *reports.Result) { r.Starvation = lateRequests(0); c.flaw(r) }}
+			wantAdded(t, outputsOfRuns(false), k, e, c.words)
+			stored, _ := e.run("run --format json")
+			if got := resultFile(t, stored).Outcomes; got[0].Kind != "ok" || got[1].Symptoms[0] != name {
+				t.Errorf("JSON has the outcomes %v", got)
+			}
+			if _, errs, code := command(nil, stored, "report", "-", "--require", c.gate); c.gate != "" && (code != exitFailed || !strings.Contains(errs, "\n  occ: ")) {
+				t.Errorf("--require %s: exit %d: %s", c.gate, code, errs)
+			}
+		})
+	}
+}
+
+func resultFile(t *testing.T, text string) (file runresult.File) {
+	t.Helper()
+	if err := json.Unmarshal([]byte(text), &file); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+const noteMarker = "ords of this note"
+
+func testNotes(t *testing.T) {
+	for k, kind := range note.Kinds() {
+		n, words := kind.Note(), noteMarker
+		n.Text = "w" + noteMarker
+		outputs := outputsOfRuns(kind == note.DesignDeparture)
+		switch {
+		case caveat.List{}.Restates(n): // testCaveats has these
+			continue
+		case kind == note.LibraryRuns: // it never changes an answer
+			outputs = outputsOfRuns(true)[1:]
+		case kind == note.FreeTimestamps, kind == note.ImmediateWrites, kind == note.CoordinatorLog: // these need a rival
+			words, outputs = "bias: ", outputsOfRuns(true)
+		}
+		t.Run(string(kind), func(t *testing.T) {
+			wantAdded(t, outputs, k, caveatExample{flaw: func(r *reports.Result) { r.AddNotes(n) }}, words)
+		})
+	}
+}
+
+func testOtherFindings(t *testing.T) {
+	const tiny = "--replication quorum --keys 50 --ops 2 --distribution uniform --requests 300 "
+	edited := map[string]struct {
+		flaw    func(*reports.Result)
+		words   string
+		ranking bool
+	}{
+		"skipped-checks":       {func(r *reports.Result) { r.Checks = []reports.Check{{Name: "progress", Status: reports.CheckSkipped}} }, ": progress", false},
+		"isolation-check":      {func(r *reports.Result) { r.Isolation.Note = "w" + noteMarker }, noteMarker, false},
+		"no-isolation":         {func(r *reports.Result) { r.Isolation.Promised = history.NoLevel.String() }, "guarantees no isolation", true},
+		"undefined-starvation": {func(r *reports.Result) { r.Starvation = lateRequests(0) }, "by different rules", true},
+	}
+	simulated := map[string]string{
+		"no-interval":        tiny + "--protocol 2pl,occ --metric p50",
+		"latency-bound":      "--replication quorum --protocol 2pl,occ --distribution uniform --clients 4 --requests 300",
+		"no-deadline":        tiny + "--protocol 2pl --deadline none,1s",
+		"unequal-thresholds": tiny + "--protocol occ --clients 200 --fsync 100us,10ms --metric late",
+		"baseline-notes":     "--protocol occ --keys 50 --distribution uniform --duration 300ms --warmup 10ms --fault none --fault pause:n1@200ms+10ms",
+		"allowed-anomaly": "--protocol postgres --replication none --requests 300 --schema " +
+			saved(t, "schema.sql", "create table t (id int primary key, n int); insert into t values (1, 0);") + " --sql " +
+			saved(t, "add.sql", "begin;\nselect n from t where id = 1 \\gset\nupdate t set n = :n + 1 where id = 1;\ncommit;\n"),
+		"incomplete": tiny + "--protocol 2pl,occ,to,si --part 1/2",
+	}
+	for k, kind := range findings.Kinds {
+		t.Run(kind, func(t *testing.T) {
+			if c, ok := edited[kind]; ok {
+				wantAdded(t, outputsOfRuns(c.ranking), k, caveatExample{flaw: c.flaw}, c.words)
+				return
+			}
+			if simulated[kind] == "" {
+				t.Fatal("add an example")
+			}
+			flags, metric, _ := strings.Cut(simulated[kind], " --metric ")
+			out := filepath.Join(t.TempDir(), "out")
+			command(sim.Run, "", append(strings.Fields("run "+flags), "--out", out)...)
+			o := outputsOf(t, out, metric)
+			if !slices.ContainsFunc(o.file.Findings, func(f runresult.Finding) bool { return f.Kind == kind }) {
+				t.Errorf("the findings are %v", o.file.Findings)
+			}
+			if problems := o.contradictions(); problems != nil {
+				t.Error(problems)
+			}
+		})
+	}
+}
+
+// A critical finding precedes the values in every output.
+func testHeadlines(t *testing.T) {
+	e := caveatExamples[caveat.NoFault]
+	before := map[string]string{
+		"run --format answer": "95% CI", "run --format table": "Summary", "run --html": `<div class="tables">`, "run --figures": "Settings:",
+		"run --until": "Highest load", "tune": "tuned change", "sensitivity": "against the next", "webexperiment": `"Facts"`,
+		"compare --format text": "identical to the baseline",
+	}
+	for _, o := range caveatOutputs() {
+		if before[o.name] == "" {
+			continue
+		}
+		text := o.render(t, e)
+		if headline, _, found := strings.Cut(oneLine(text), before[o.name]); !found || !strings.Contains(headline, "No fault: ") {
+			t.Errorf("%s: want the finding before %q in:\n%.2500s", o.name, before[o.name], text)
+		}
+	}
+}
+
+func TestFlatteredRankingIsCritical(t *testing.T) {
+	for _, c := range []struct {
+		kind        caveat.Kind
+		flags, want string
+	}{
+		{caveat.GivenUp, "", "warning"},
+		{caveat.GivenUp, "--metric p99", "critical"},
+		{caveat.Overloaded, "", "warning"},
+		{caveat.Overloaded, "--metric starved", "critical"},
+		{caveat.Unstable, "", "critical"},
+	} {
+		e := caveatExamples[c.kind]
+		e.both = true
+		stored, _ := e.run("run --format json " + c.flags)
+		if f := resultFile(t, stored).Findings[0]; f.Kind != string(c.kind) || f.Severity != c.want {
+			t.Errorf("%v: the first finding is %+v", c, f)
+		}
+	}
+}

@@ -1,0 +1,167 @@
+// Package findings makes the one list of all that qualifies the answer of a comparison: its caveats, the notes of its runs,
+// and the remarks on its ranking.
+//
+// An output passes the lowest severity that it shows to [List.Lines] or [List.Sentences], and puts the critical findings in
+// its headline. A new kind therefore reaches every output without a change to any.
+package findings
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/caveat"
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
+	"interleave/internal/render/caveattext"
+	"interleave/internal/render/prose"
+)
+
+// Finding is one statement about a comparison.
+type Finding struct {
+	Kind     string // that of a caveat, of a note, or one of Kinds
+	Severity note.Severity
+	Scope    []string     // the rows that it is about, or nil for the whole comparison
+	Remedy   note.Changes // the settings that would remove it, if they are known
+	Text     string       // includes the scope and the remedy; names may be in backquotes
+	Note     note.Note    // set if it is a note
+}
+
+// mark returns a few words for the kind.
+func (f *Finding) mark() string {
+	return cmp.Or(caveattext.Mark(caveat.Kind(f.Kind)), strings.ReplaceAll(f.Kind, "-", " "))
+}
+
+// sentence returns the text with a capital letter and a full stop.
+func (f *Finding) sentence() string {
+	text := strings.TrimSuffix(f.Text, ".") + departureEffects[f.Note.Args.Effect]
+	if f.Note.Category == note.Server { // It begins with a name, which must not be capitalized.
+		text = "protocol " + text
+	}
+	return prose.BindUnits(prose.Capitalized(text)) + "."
+}
+
+var departureEffects = map[note.Effect]string{
+	note.Handicap: ". The published design may rank higher", note.Advantage: ". The published design may rank lower",
+}
+
+// List is the findings of a comparison.
+type List []Finding
+
+// From returns the findings of at least a severity, the most serious first.
+func (l List) From(lowest note.Severity) List {
+	l = slices.DeleteFunc(slices.Clone(l), func(f Finding) bool { return f.Severity < lowest })
+	slices.SortStableFunc(l, func(x, y Finding) int { return cmp.Compare(y.Severity, x.Severity) })
+	return l
+}
+
+// Beside returns the list for an output that has a section of its own for some kinds: the failed runs, or the rows with
+// weaker isolation.
+func (l List) Beside(sections ...caveat.Kind) List {
+	return slices.DeleteFunc(slices.Clone(l), func(f Finding) bool { return slices.Contains(sections, caveat.Kind(f.Kind)) })
+}
+
+// Lines words the findings of at least a severity in plain text.
+func (l List) Lines(lowest note.Severity) (headline, others []string) {
+	return l.word(lowest, message.Option("details").String(), func(f *Finding) string { return strings.ReplaceAll(f.Text, "`", "") })
+}
+
+// Sentences is like Lines, for a page or a caption.
+func (l List) Sentences(lowest note.Severity) (headline, others []string) {
+	return l.word(lowest, "the notes", (*Finding).sentence)
+}
+
+// word is Lines or Sentences. details says where the reader finds what is left out.
+func (l List) word(lowest note.Severity, details string, text func(*Finding) string) (headline, others []string) {
+	shown := l.From(lowest)
+	if lowest > note.SeverityDetail {
+		shown = shown.byRemedy()
+	}
+	if lowest > note.SeverityInfo {
+		shown = shown.withDeparturesCounted(details)
+	}
+	for _, f := range shown {
+		if more := l.omittedLike(&f, lowest); more > 0 {
+			f.Text += " " + prose.Unbroken("("+strconv.Itoa(more)+" more in "+details+")")
+		}
+		if f.Severity == note.SeverityCritical {
+			headline = append(headline, text(&f))
+		} else {
+			others = append(others, text(&f))
+		}
+	}
+	return headline, others
+}
+
+// omittedLike counts the remarks below a severity for which f stands.
+func (l List) omittedLike(f *Finding, lowest note.Severity) (n int) {
+	for i := range l {
+		if isRemark(f.Note) && l[i].Kind == f.Kind && l[i].Severity < lowest {
+			n++
+		}
+	}
+	return n
+}
+
+// byRemedy joins the findings of one severity that have the same remedy. The first one is stated in full.
+func (l List) byRemedy() (joined List) {
+	also := map[int][]string{}
+	for _, f := range l {
+		at := slices.IndexFunc(joined, func(o Finding) bool { return o.Remedy == f.Remedy && o.Severity == f.Severity })
+		if at < 0 || f.Remedy == (note.Changes{}) {
+			joined = append(joined, f)
+			continue
+		}
+		also[at] = append(also[at], strings.TrimSuffix(f.mark()+" ("+strings.Join(f.Scope, ", ")+")", " ()"))
+	}
+	for i := range joined {
+		if also[i] != nil {
+			joined[i].Text = strings.TrimSuffix(joined[i].Text, ".") + ". That also remedies: " + strings.Join(also[i], "; ") + "."
+		}
+	}
+	return joined
+}
+
+// withDeparturesCounted replaces several departures from published designs by one finding that names their protocols.
+func (l List) withDeparturesCounted(details string) (rest List) {
+	var protocols []string
+	for _, f := range l {
+		if f.Note.Kind == note.DesignDeparture {
+			protocols = append(protocols, f.Note.Args.Protocol)
+		} else {
+			rest = append(rest, f)
+		}
+	}
+	if len(protocols) < 2 {
+		return l
+	}
+	text := strconv.Itoa(len(protocols)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): "
+	return append(rest, Finding{Text: text + prose.Unbroken("see "+details)})
+}
+
+// Footnotes returns a short line for each finding of at least a severity, as in "Gave up: occ (class long), to".
+func (l List) Footnotes(lowest note.Severity) (lines []string) {
+	for _, f := range l.From(lowest) {
+		lines = append(lines, strings.TrimSuffix(prose.Capitalized(f.mark())+": "+strings.Join(f.Scope, ", "), ": "))
+	}
+	return slices.Compact(lines)
+}
+
+// Notes returns the findings that are notes.
+func (l List) Notes() (notes []note.Note) {
+	for _, f := range l {
+		if f.Note.Kind != "" {
+			notes = append(notes, f.Note)
+		}
+	}
+	return notes
+}
+
+// Remedies returns the remedy of each finding, which may be empty.
+func (l List) Remedies() (all []note.Changes) {
+	for i := range l {
+		all = append(all, l[i].Remedy)
+	}
+	return all
+}

@@ -1,0 +1,136 @@
+package result
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
+	"interleave/internal/base/note"
+)
+
+var ofRecovery = map[Recovery]outcome.Outcome{
+	Collapsed: outcome.Collapse, Overloaded: outcome.OverCapacity, Draining: outcome.NoRecovery, StillDegraded: outcome.NoRecovery,
+}
+
+// Outcome returns the verdict on the run's health. It is part of the simulator's implementation.
+func (r *Result) Outcome() outcome.Outcome {
+	o, all := r.steadiness()|ofRecovery[r.RecoveryVerdict()], r.whole()
+	if r.Verdict.Failed() {
+		o |= outcome.FailedCheck
+	}
+	switch {
+	case r.Verdict.Failed() && r.Committed == 0: // the failure explains the delays
+	case all.mostlyLate():
+		o |= outcome.MostlyLate
+	case r.LateClasses() != nil:
+		o |= outcome.LateClass
+	}
+	if r.failedOf(all) > outcome.MaxFailed {
+		o |= outcome.FailedRequests
+	}
+	return o
+}
+
+// StoreOutcome makes the fields Unsteady, Unstable and Overloaded agree with the outcome, which that does not change. It is
+// part of the simulator's implementation.
+func (r *Result) StoreOutcome() {
+	o := r.Outcome()
+	r.Unstable, r.Overloaded = o.Has(outcome.FallsBehind), o.Has(outcome.Overloaded)
+	if !o.Has(outcome.NotSteady) {
+		r.Unsteady = ""
+	}
+	if r.Unstable {
+		r.Unsteady = cmp.Or(r.Unsteady, o.Kind())
+	}
+}
+
+// steadiness returns the most serious symptom that the run is not in steady state.
+func (r *Result) steadiness() outcome.Outcome {
+	switch {
+	case r.Verdict.NoProgress():
+		return outcome.NoProgress
+	case r.Faulted() && !r.Verdict.Failed(): // a fault causes trends and backlogs, so the recovery decides
+		return 0
+	case r.Unstable && r.onlyAges():
+		return outcome.TooShort
+	case r.Unstable && !r.Faulted():
+		return outcome.GrowingBacklog
+	case r.Unsteady != "":
+		return outcome.Trend
+	}
+	if _, found := r.NoteOf(note.WarmupTooShort, note.WindowTooShort); found {
+		return outcome.ShortWindow
+	}
+	return 0
+}
+
+// onlyAges reports whether the only sign of a growing backlog is that the slowest requests got older. They also do in
+// a stable system, until the run is several times as long as they take.
+func (r *Result) onlyAges() bool {
+	if r.Verdict.Failed() {
+		return false
+	}
+	ended := r.Requests() - r.Unfinished
+	arrivalsPileUp := r.Settings().Rate > 0 && (r.TurnedAway > 0 || float64(r.Unfinished) > 3*math.Sqrt(float64(ended)))
+	// Without old requests, the backlog consists of background writes.
+	ageing := r.OldestNS > r.WindowNS/4 || r.whole().hasLateUnfinished()
+	// The many requests of a fast class say nothing about how long those of a slow class take.
+	slowClassAges := len(r.Classes) > 1 && slices.ContainsFunc(r.Classes, func(k Class) bool {
+		return k.hasLateUnfinished() && r.WindowNS/metric.ConclusiveRounds < k.Latency.MeanNS
+	})
+	return ageing && !arrivalsPileUp && (ended < metric.ConclusiveRounds*uint64(r.Settings().Clients) || slowClassAges)
+}
+
+func (k *Class) hasLateUnfinished() bool {
+	_, unfinished := k.LateRequests()
+	return unfinished > 0
+}
+
+func (k *Class) mostlyLate() bool {
+	return k.Starvation != nil && 2*k.Starvation.OverThreshold > k.Requests()
+}
+
+// LateClasses returns the transaction classes whose requests are mostly late, although their starved shares do not show it.
+func (r *Result) LateClasses() (late []*Class) {
+	const fewestRequests = 10
+	for i := range r.Classes {
+		if k := &r.Classes[i]; k.mostlyLate() && 2*k.Starved <= k.Requests() && k.Requests() >= fewestRequests {
+			late = append(late, k)
+		}
+	}
+	return late
+}
+
+// Hides returns the symptom that makes a metric look better than the run is, or 0. The run then meets no upper bound on it.
+// Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up. It is part of the
+// simulator's implementation.
+func (r *Result) Hides(m metric.Metric) outcome.Outcome {
+	k := r.MeasuredClass(m.Class)
+	if tail, isLatency := m.Tail(); isLatency && k != nil {
+		if r.failedOf(k) > tail {
+			return outcome.FailedRequests
+		}
+		if k.Name == metric.All || k.hasLateUnfinished() { // A class with priority can keep up while another does not.
+			return (r.Outcome() & outcome.FallsBehind &^ outcome.TooShort).Cause()
+		}
+	}
+	if !m.CountsStarved() || k == nil || r.StarvationRule() != RuleOvertaken {
+		return 0
+	}
+	affects := func(late *Class) bool {
+		noticeable := float64(late.Starvation.OverThreshold) > outcome.MaxFailed*float64(r.Requests())
+		return late == k || m.Name == metric.StarvedWorst || m.Class == metric.All && noticeable
+	}
+	switch {
+	case r.Verdict.NoProgress():
+		return outcome.NoProgress
+	case r.whole().mostlyLate():
+		return outcome.MostlyLate
+	case slices.ContainsFunc(r.LateClasses(), affects):
+		return outcome.LateClass
+	default:
+		return 0
+	}
+}
