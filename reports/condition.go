@@ -35,7 +35,8 @@ func (c *Condition) comparisons() metric.Conjunction {
 
 // Holds evaluates the condition on the means of runs that differ only in their seeds. It always returns true if
 // one of the runs fails or does not sustain its load. A comparison whose metric is undefined, such as latency when
-// nothing committed, counts as true, as does one on starvation if most requests are late.
+// nothing committed, counts as true, as does one whose value looks better than the runs are, such as latency if many
+// requests fail.
 func (c *Condition) Holds(runs []*Result) bool {
 	if !steady.Under(c.comparisons(), runs...).Sustained() {
 		return true

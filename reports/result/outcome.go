@@ -30,7 +30,7 @@ func (r *Result) Outcome() outcome.Outcome {
 	if r.failedOf(all) > outcome.MaxFailed {
 		o |= outcome.FailedRequests
 	}
-	return o
+	return o &^ r.ignoredSymptoms()
 }
 
 // StoreOutcome makes the fields Unsteady, Unstable and Overloaded agree with the outcome, which that does not change. It is
@@ -109,6 +109,9 @@ func (r *Result) LateClasses() (late []*Class) {
 func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	k := r.MeasuredClass(m.Class)
 	if tail, isLatency := m.Tail(); isLatency && k != nil {
+		if r.formerOutcome {
+			return r.formerlyHidesLatency(m, k)
+		}
 		if r.failedOf(k) > tail {
 			return outcome.FailedRequests
 		}
@@ -129,7 +132,7 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	case r.whole().mostlyLate():
 		return outcome.MostlyLate
 	case slices.ContainsFunc(r.LateClasses(), affects):
-		return outcome.LateClass
+		return outcome.LateClass &^ r.ignoredSymptoms()
 	default:
 		return 0
 	}

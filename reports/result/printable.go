@@ -17,7 +17,7 @@ func Printable(results []*Result) []*Result {
 			continue
 		}
 		text, _ := json.Marshal(r) // cannot fail: the value was decoded from JSON
-		escaped := &Result{commit: r.commit, missing: r.missing, alignment: r.alignment}
+		escaped := &Result{commit: r.commit, missing: r.missing, alignment: r.alignment, formerOutcome: r.formerOutcome}
 		if text = rewriteStrings(text, input.Printable); text != nil && json.Unmarshal(text, escaped) == nil {
 			results[i] = escaped
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -21,6 +22,7 @@ func (p *searchPlan) replay(find func(name string) (*reports.Result, error)) (*s
 			} else if results[i] == nil {
 				return nil, fmt.Errorf("the search needs %s, which is not stored", name)
 			}
+			results[i] = upgrade.InSearch(results[i])
 		}
 		return results, nil
 	})

@@ -1,8 +1,6 @@
 package upgrade
 
 import (
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
 	"interleave/reports/result"
 )
 
@@ -21,16 +19,11 @@ func deriveFlags(stored, _ *result.Result) bool {
 	return unstable != stored.Unstable || overloaded != stored.Overloaded
 }
 
-// HiddenInSearch is r.Hides for a search. The stored searches of releases before 0.10 chose their runs by a rule that knew
-// no single classes, and no failures but those under a deadline, so their results keep it.
-func HiddenInSearch(r *result.Result, m metric.Metric) outcome.Outcome {
-	by := r.Hides(m)
+// InSearch returns a run of a stored search. A search can be replayed only under the rules by which it chose
+// its runs, so those of releases before 0.10 keep their former outcomes.
+func InSearch(r *result.Result) *result.Result {
 	if !(change{release: "0.10"}).isAfter(r.Version) {
-		return by
+		return r
 	}
-	p, isPercentile := metric.ParsePercentile(m.Name)
-	if k := r.MeasuredClass(m.Class); isPercentile && k != nil && r.Misses != nil && float64(k.GivenUp)*p > float64(k.Committed)*(100-p) {
-		return outcome.MostlyLate // those searches called it overloaded
-	}
-	return by & (outcome.NoProgress | outcome.MostlyLate)
+	return r.WithFormerOutcome()
 }

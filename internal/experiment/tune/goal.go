@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
@@ -130,7 +129,7 @@ func (g *goal) references() (n int) {
 func (g *goal) hidden(r *reports.Result) (by outcome.Outcome) {
 	for _, c := range g.constraints[:g.given] {
 		if c.Sign < 0 {
-			by |= upgrade.HiddenInSearch(r, g.metrics[c.Metric])
+			by |= r.Hides(g.metrics[c.Metric])
 		}
 	}
 	return by

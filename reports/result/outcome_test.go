@@ -1,0 +1,42 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/metric"
+)
+
+func TestFailedRequestsHideLatencies(t *testing.T) {
+	for _, c := range []struct {
+		run    Result
+		failed float64
+		hidden string
+	}{
+		{Result{Committed: 400, RolledBack: 600}, 0, ""},
+		{Result{Committed: 990, GivenUp: 10}, 0.01, "p99.9"},
+		{Result{Committed: 988, GivenUp: 4, TurnedAway: 4, RolledBack: 4, Errors: 4}, 0.012, "p99 p99.9 max"},
+		{Result{Committed: 400, RolledBack: 600, Errors: 600}, 0.6, "mean p50 p99 p99.9 max"},
+	} {
+		r := &c.run
+		r.Verdict = VerdictOK
+		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.Hides(metric.Latency(name)) == 0 })
+		if failed, _ := r.Measure(metric.All, metric.Failed); failed != c.failed || strings.Join(hidden, " ") != c.hidden {
+			t.Errorf("a failed share of %v hides %v, want %v and %s", failed, hidden, c.failed, c.hidden)
+		}
+	}
+}
+
+func TestFlagsFollowTheRecovery(t *testing.T) {
+	for verdict, want := range map[Recovery]string{
+		Recovered: "ok false false", Draining: "not-recovered false false", Collapsed: "collapsed true false", Overloaded: "overloaded true true",
+	} {
+		r := &Result{Verdict: VerdictOK, Committed: 100, Unstable: true, Unsteady: "the backlog keeps growing"}
+		r.SetAvailability(&Availability{Faults: []Fault{{}}, Verdict: verdict})
+		if got := fmt.Sprintf("%s %v %v", r.Outcome().Kind(), r.Unstable, r.Overloaded); got != want || (r.Unsteady != "") != r.Unstable {
+			t.Errorf("%s: got %s and %q, want %s", verdict, got, r.Unsteady, want)
+		}
+	}
+}
