@@ -12,16 +12,17 @@ import (
 type stopReason uint8
 
 const (
-	notStopped       stopReason = iota
-	stopDone                    // the run reached its planned end, or the clients finished their work
-	stopNoEvents                // requests are open, and no event can advance them
-	stopStalled                 // requests are open, and none has completed for a long time
-	stopLivelock                // attempts abort, and almost no request completes
-	stopTimeLimit               // the run reached --max-virtual-time
-	stopNoLeader                // a shard elected no initial leader
-	stopPileUp                  // the messages of attempts that have timed out take too much memory
-	stopZeroTimeLoop            // events keep firing without advancing time
-	stopInterrupted             // the caller interrupted the run
+	notStopped        stopReason = iota
+	stopDone                     // the run reached its planned end, or the clients finished their work
+	stopNoEvents                 // requests are open, and no event can advance them
+	stopStalled                  // requests are open, and none has completed for a long time
+	stopLivelock                 // attempts abort, and almost no request completes
+	stopTimeLimit                // the run reached --max-virtual-time
+	stopNoLeader                 // a shard elected no initial leader
+	stopPileUp                   // the messages of attempts that have timed out take too much memory
+	stopOnlyAbandoned            // likewise for requests that have missed their deadlines, while none has finished
+	stopZeroTimeLoop             // events keep firing without advancing time
+	stopInterrupted              // the caller interrupted the run
 )
 
 const (

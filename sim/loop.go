@@ -156,10 +156,11 @@ func (r *run) finish() error {
 	}
 	r.progress.explainStop(open, waiting)
 	diagnosis.Diagnose(r.result, r.observe(open, &control))
-	if r.driver.stop == stopZeroTimeLoop && r.recorder != nil {
+	cannotDrain := r.driver.stop == stopZeroTimeLoop || r.driver.stop == stopOnlyAbandoned
+	if cannotDrain && r.recorder != nil {
 		r.recorder.MarkUnfinished()
 	}
-	if r.driver.stop == stopInterrupted || r.driver.stop == stopNoLeader || r.driver.stop == stopZeroTimeLoop {
+	if r.driver.stop == stopInterrupted || r.driver.stop == stopNoLeader || cannotDrain {
 		return nil // the run is cancelled, never started, or cannot advance: skip the drain
 	}
 	r.liveness.checkAndHeal()

@@ -63,6 +63,8 @@ const (
 	// Clients that time out do not wait for their messages, so nothing else bounds the number of those. They take memory,
 	// and a shard searches the branches of one client linearly. See progressMonitor.hasPileUp.
 	minPileUp, maxPileUp, pileUpPerClient = 10_000, 500_000, 500
+	// eventsPerRequest bounds the pending events of an open request without a pile-up.
+	eventsPerRequest = 20
 )
 
 // round is a period of the run over which aborts are compared with completions, to detect a livelock.
@@ -95,7 +97,8 @@ type progressMonitor struct {
 	longestGap    time.Duration // longest time between two completions
 	abortsSince   tally.Aborts  // the aborts since lastCompleted
 	abortsEver    tally.Aborts
-	timeouts      int // the attempts that have reached --attempt-timeout or, after the first of those, a deadline
+	timeouts      int  // the attempts that have reached --attempt-timeout or, after the first of those, a deadline
+	anyFinished   bool // some request has ended without being given up
 	round         round
 	// stalledFor is how long the run has been stalled: no request has completed, and nothing has explained the lack of
 	// completions. The comment on watchdogInterval lists the accepted explanations.
@@ -115,6 +118,10 @@ func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
 	missed := r.End > 0 && r.End == p.clients.LastAbandoned()
 	if r.Ending == client.EndGivenUp && !missed && r.Reason != txnproto.Constraint && r.Reason != txnproto.NoReason {
 		return
+	}
+	p.anyFinished = p.anyFinished || r.Ending != client.EndGivenUp
+	if p.hasOnlyAbandoned() {
+		p.driver.end(stopOnlyAbandoned)
 	}
 	p.round.completed++
 	p.round.useful += r.End.Sub(r.LastTry)
@@ -164,9 +171,14 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 
 // hasPileUp reports whether attempts that have timed out have left too many events pending.
 func (p *progressMonitor) hasPileUp() bool {
-	const eventsPerRequest = 20 // without a pile-up
 	limit := min(minPileUp+pileUpPerClient*p.spec.Clients, maxPileUp+eventsPerRequest*p.spec.Clients)
 	return min(p.loop.Len(), 2*p.timeouts) > limit // each leaves an operation and its abort
+}
+
+// hasOnlyAbandoned reports whether a closed loop has done nothing but pile up requests that missed their deadlines.
+// Validation refuses most such runs, but does not know which classes occur, nor every bottleneck.
+func (p *progressMonitor) hasOnlyAbandoned() bool {
+	return !p.anyFinished && p.timeouts == 0 && p.spec.Deadline != "" && p.spec.Rate == 0 && p.loop.Len() > maxPileUp+eventsPerRequest*p.spec.Clients
 }
 
 // failLivelocked fails a run that has completed almost no requests since the given time, while its attempts kept
@@ -453,6 +465,9 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 		return
 	}
 	switch p.driver.stop {
+	case stopOnlyAbandoned:
+		p.report.fail(reports.VerdictLivelocked, "every request is abandoned, faster than the nodes can discard its messages, and %d events are pending: "+
+			"try a longer %v, or a think time", p.loop.Len(), message.Setting("deadline"))
 	case stopPileUp:
 		p.report.fail(reports.VerdictLivelocked, "attempts time out faster than the nodes can discard their messages, and %d events are pending: "+
 			"try a longer %v or backoff, or fewer clients", p.loop.Len(), message.Setting("attempt-timeout"))

@@ -110,6 +110,41 @@ func checkDeadlines(r *Run, w txnproto.Workload) error {
 	if slices.Max(deadlines) >= least {
 		return nil
 	}
+	return deadlineTooShort(r, least)
+}
+
+// checkDeadlineFloor is like checkDeadlines for nodes that could discard any number of requests, which the simulator cannot.
+// It is not a part of Run.Validate, so that the stored runs of releases without this check still repeat.
+func checkDeadlineFloor(r *Run) error {
+	if r.Deadline == "" || r.Rate > 0 {
+		return nil
+	}
+	const (
+		// Below this, a run has so many requests that it is worthwhile only if an operation can finish in time.
+		affordable = 10 * time.Microsecond
+		// A shard searches the abandoned requests of one client linearly.
+		maxPerRoundTrip = 5000
+	)
+	roundTrip := delaysOf(r).roundTrip
+	least := max(minAttemptTimeout, min(roundTrip+r.CPUOp.Mean(), affordable), roundTrip/maxPerRoundTrip) - r.Think.Mean()
+	hasty := func(d time.Duration) bool { return d > 0 && d < least }
+	given, err := parseDeadlines(r.Deadline)
+	if !slices.ContainsFunc(given, func(v classValue[time.Duration]) bool { return hasty(v.value) }) {
+		return err // A workload can be slow to build.
+	}
+	w, err := r.NewWorkload()
+	if err != nil {
+		return err
+	}
+	deadlines, err := r.Deadlines(w)
+	slowedByOtherClass := !r.DedicatedClients && slices.ContainsFunc(deadlines, func(d time.Duration) bool { return !hasty(d) })
+	if slowedByOtherClass || !slices.ContainsFunc(deadlines, hasty) {
+		return err
+	}
+	return deadlineTooShort(r, least)
+}
+
+func deadlineTooShort(r *Run, least time.Duration) error {
 	return conflictf([]string{deadlineName, "clients", "think", "cpu-message"},
 		"%s lets %s abandon requests faster than the nodes can discard them: want at least %s, or a think time",
 		r.Deadline, units.Plural(r.Clients, "client"), units.Duration(least))

@@ -74,3 +74,32 @@ func TestShortestDeadlineOfAClosedLoop(t *testing.T) {
 		}
 	}
 }
+
+func TestShortestDeadlineWhateverTheCosts(t *testing.T) {
+	const free, classes = "cpus: 0, network: 0s, cpu-op: 0s, ", "classes: 'a:1:ops=1;b:1:ops=2', deadline: a=1ns"
+	for settings, want := range map[string]string{
+		"cpus: 0, deadline: 1ns":                 "10µs",
+		"cpus: 0, deadline: 10us":                "",
+		"cpu-message: 0s, deadline: 9us":         "10µs",
+		"cpus: 0, deadline: 1ns, think: 4us":     "6µs",
+		"deadline: 1ns, think: [1ms, 0s]":        "30µs",
+		"deadline: 20us, cpus: [0, 4]":           "30µs",
+		"deadline: 39us, network: 100ms":         "40µs",
+		"version: 0.9.0, cpus: 0, deadline: 5us": "",
+		"deadline: 1ns, rate: 100":               "",
+		free + "deadline: 999ns":                 "1µs",
+		free + "deadline: 1us":                   "",
+		free + "attempt-timeout: 1ns":            "1µs",
+		classes:                                  "",
+		classes + ", dedicated-clients: true":    "10µs",
+	} {
+		s := New()
+		err := s.Load("s.yaml", []byte("{protocol: 2pl, "+settings+"}"))
+		if err == nil {
+			_, err = s.Expand()
+		}
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), "at least "+want) {
+			t.Errorf("%s: got %v, want a minimum of %q", settings, err, want)
+		}
+	}
+}

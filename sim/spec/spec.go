@@ -177,6 +177,9 @@ func (s *Spec) tryExpand() ([]Run, error) {
 		if err := validateRun(&runs[i], &s.workloads); err != nil {
 			return nil, err
 		}
+		if err := checkDeadlineFloor(&runs[i]); err != nil && !s.given.predates("0.10.0") {
+			return nil, err
+		}
 	}
 	for _, m := range sweep.notes.messages {
 		s.notes.addf("%v", m)

@@ -192,6 +192,10 @@ func checkDedicatedClients(r *Run, classes int) error {
 
 // sameWorkload reports whether two runs agree in everything that checkWorkload reads.
 func sameWorkload(r, o *Run) bool {
+	samePace := r.CPUs == o.CPUs && r.Machines == o.Machines && r.CPUMessage == o.CPUMessage && r.Think.Mean() == o.Think.Mean()
+	if r.Deadline != "" && !samePace {
+		return false
+	}
 	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority && r.DedicatedClients == o.DedicatedClients &&
 		r.Deadline == o.Deadline && r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam) && sameHomes(r, o)
 }
