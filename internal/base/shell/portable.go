@@ -2,6 +2,8 @@ package shell
 
 import (
 	"runtime"
+	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -87,8 +89,22 @@ var (
 	singleQuote      = lazyregexp.New(`['‘’‚‛]`)
 )
 
+// numericLiteral matches PowerShell's numbers, with their type suffixes and multipliers; see about_Numeric_Literals.
+var numericLiteral = lazyregexp.New(`(?i)^-?(0x[\da-f]+|0b[01]+|(\d+\.?\d*|\.\d+)(e[-+]?\d+)?)(u?[ysl]|[und])?([kmgtp]b)?$`)
+
+// isRespelled reports whether PowerShell changes an item of an unquoted list. Its legacy argument passing evaluates the
+// list as an array, so that 1s,1MB becomes 1,1048576.
+func isRespelled(item string) bool {
+	const digits = 15 // that PowerShell prints of a real number
+	x, _ := strconv.ParseFloat(item, 64)
+	return numericLiteral().MatchString(item) && item != strconv.FormatFloat(x, 'G', digits, 64)
+}
+
 // isBare reports whether a word needs no quotes in any shell.
 func isBare(word string) bool {
+	if items := strings.Split(word, ","); len(items) > 1 && slices.ContainsFunc(items, isRespelled) {
+		return false
+	}
 	return word != "" && !specialIfBare().MatchString(word) &&
 		!strings.ContainsFunc(word, func(c rune) bool { return !unicode.IsLetter(c) && !strings.ContainsRune(plain, c) })
 }

@@ -28,6 +28,25 @@ var ordinary = []string{
 	"http://127.0.0.1:2357/#protocol=2pl&seed=1", "empirical:1ms*200,2ms", "@a", "a,@b", "a,", "-1,-2", "-a.b", "{a,b}", "#1", "データ",
 }
 
+// PowerShell changes the first of these words unless they are quoted, and keeps the second.
+var (
+	respelledLists = strings.Fields("1MB,500MB 1s,5s none,1s 100us,1ms uniform:72us,106us 1.5s,2ms 1kb,2 1,2Gb 1,1TB 1,1pb 1,1d 1,2L 1,2u 1,2y " +
+		"1,2uy 1,2ul 1,2n 1,2lkb 1,0x1F 1,0b11 1,1e3 1,1.e2 1,.5 1,1.0 1,007 --a=1s,5s 1,0.00001 1,0.12345678901234567")
+	keptLists = strings.Fields("1s 1MB 100us 0.50 1e3 0,16,1000000 0.0001,0.99 1ms,5ms 1ns,1m 1k,2M 1MiB,2B 2pl,occ 1..3,5 1s..5s:1s lognormal:1s,0.3 1%,5% 1,+2")
+)
+
+func TestListsOfNumericLiteralsAreQuoted(t *testing.T) {
+	for _, word := range slices.Concat(respelledLists, keptLists) {
+		want := word
+		if slices.Contains(respelledLists, word) {
+			want = `"` + word + `"`
+		}
+		if Portable(word) != want || Requote(word) != want || Join(word) != word {
+			t.Errorf("%s is printed as %s and %s, and stored as %s", word, Portable(word), Requote(word), Join(word))
+		}
+	}
+}
+
 func TestPortableSpelling(t *testing.T) {
 	for word, want := range map[string][2]string{
 		"100µs":     {"100µs", "100µs"},
@@ -117,13 +136,17 @@ func TestShellsReadWhatIsWritten(t *testing.T) {
 		{"zsh", "a.sh", false, []string{"=a", "a?"}},
 		{"cmd /c", "a.cmd", true, []string{"", `my dir\`, `\\wsl$\a`, "no!"}},
 		{"pwsh -NoProfile -ExecutionPolicy Bypass -File", "a.ps1", true, []string{"it's $HOME", "`a`", `\\wsl$\a`, "“a’"}},
+		{"pwsh -NoProfile -ExecutionPolicy Bypass -File", "legacy.ps1", true, nil},
 	} {
 		args := strings.Fields(sh.command)
 		if _, err := exec.LookPath(args[0]); err != nil || OnWindows && !sh.windows || !OnWindows && args[0] == "cmd" {
 			continue
 		}
 		tried++
-		want, line := slices.Concat(ordinary, sh.more), executable(self, sh.windows)
+		want, line := slices.Concat(ordinary, respelledLists, keptLists, sh.more), executable(self, sh.windows)
+		if sh.file == "legacy.ps1" {
+			line = "$PSNativeCommandArgumentPassing = 'Legacy'; " + line
+		}
 		for _, word := range want {
 			line += " " + portableWord(word, sh.windows)
 		}
