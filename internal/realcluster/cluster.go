@@ -151,7 +151,11 @@ func (c *Cluster) admit(node *member, hello *transport.Message) error {
 		return errors.New("it needs no more nodes")
 	}
 	node.Allotment, node.loopback = *hello.Allotment, hello.Loopback
-	c.note("%s has joined with %s (%d of %d)", node.place(), units.Plural(node.Count(), "CPU"), len(c.members)+1, c.options.Nodes)
+	cpus := fmt.Sprintf("%v CPUs", node.Count())
+	if node.Count() == 1 {
+		cpus = "1 CPU"
+	}
+	c.note("%s has joined with %s (%d of %d)", node.place(), cpus, len(c.members)+1, c.options.Nodes)
 	c.members = c.members.with(node)
 	if len(c.members) == c.options.Nodes {
 		c.finishJoining()

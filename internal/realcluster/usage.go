@@ -38,7 +38,7 @@ func otherLoad(pool machine.Pool, clients *transport.Usage, nodes []*transport.U
 	var busy, own float64
 	for _, u := range members {
 		busy += u.CPU / float64(len(members))
-		own += float64(u.CPUTime) / float64(max(u.Period, 1)) / float64(pool.CPUs)
+		own += float64(u.CPUTime) / float64(max(u.Period, 1)) / pool.CPUs
 	}
 	return max(busy-own, 0)
 }

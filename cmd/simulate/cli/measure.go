@@ -91,6 +91,11 @@ func (cmd *measureCommand) run(c *cobra.Command, _ []string) error {
 	if err := cmd.resume(); err != nil {
 		return err
 	}
+	// A directory with a fit has stored runs, and no longer has a choice of slices.
+	if cmd.store.Dir != "" && cmd.basis.Costs == nil && cmd.study.MayAlternate() {
+		cmd.env.notef("runs alternate in groups of about a minute, or a whole table.\n" +
+			"  An interruption loses the current group; --slices 1 saves each run in turn.")
+	}
 	ctx := c.Context()
 	if cmd.store.Missing() == nil {
 		cmd.env.note("nothing is left to measure: to repeat the measurement, use another directory")
@@ -218,8 +223,8 @@ func (cmd *measureCommand) measureOnCluster(ctx context.Context) error {
 	return nil
 }
 
-// measure predicts all runs, and measures the missing ones. It saves each as it finishes, so that even a killed command
-// keeps them. It needs no cluster if none is missing.
+// measure predicts all runs, and measures the missing ones. It saves each as its group ends, so that even a killed
+// command keeps them. It needs no cluster if none is missing.
 func (cmd *measureCommand) measure(ctx context.Context) error {
 	study, status := cmd.study, pool.NewStatus(cmd.env.err)
 	defer status.Stop()

@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,6 +28,8 @@ type Fit struct {
 	Dir      string  `json:"data_dir"`
 	NoSync   bool    `json:"no_sync"`   // the disk is too slow for the default delay, so the logs are not synced
 	OtherCPU float64 `json:"other_cpu"` // the share of the CPUs that other programs took during the probes
+	// QuotaCPUs is the number of CPUs of all machines if Machines has rounded it, and otherwise 0.
+	QuotaCPUs float64 `json:"quota_cpus,omitempty"`
 }
 
 type probeRecord struct {
@@ -186,6 +189,10 @@ func (s *Study) CheckFit(f *Fit) error {
 		if f.Machines[name] != cpus[name] {
 			return fmt.Errorf("its machines had --%s %s, but these have %s", name, f.Machines[name], cpus[name])
 		}
+	}
+	actual, whole := countCPUs(s.Cluster.CPUPools())
+	if fitted := cmp.Or(f.QuotaCPUs, whole); fitted != actual {
+		return fmt.Errorf("its quotas allowed %.4g CPUs, but these allow %.4g", fitted, actual)
 	}
 	if f.Dir != s.Dir {
 		return fmt.Errorf("it was measured with --data-dir %q, and not %q", f.Dir, s.Dir)

@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
@@ -32,6 +33,8 @@ func must[T any](v T, err error) T {
 type knownCluster struct {
 	t                 *testing.T
 	cpus              int
+	throttled         float64 // the share of the CPUs that a quota withholds
+	failsAfter        int     // slices of rows, unless it is 0
 	network, fsync    time.Duration
 	message, logWrite time.Duration // CPU times
 
@@ -40,11 +43,14 @@ type knownCluster struct {
 }
 
 func (c *knownCluster) CPUPools() []machine.Pool {
-	return []machine.Pool{{CPUs: c.cpus, Clients: true, Nodes: []int{0, 1, 2}}}
+	return []machine.Pool{{CPUs: float64(c.cpus) * (1 - c.throttled), Clients: true, Nodes: []int{0, 1, 2}}}
 }
 
 func (c *knownCluster) Run(plan *transport.Plan, config load.Config) (*result.Result, error) {
 	if plan.Protocol != "2pl" {
+		if c.failsAfter > 0 && len(c.plans) == c.failsAfter {
+			return nil, context.Canceled
+		}
 		c.plans, c.configs = append(c.plans, plan), append(c.configs, config)
 		r := fake.Run("real", 1e6, 1)
 		r.Measured = &result.Measurement{Procedure: &result.Procedure{}}
@@ -72,7 +78,7 @@ func (c *knownCluster) Run(plan *transport.Plan, config load.Config) (*result.Re
 	r := must(sim.Run(c.t.Context(), must(s.Expand())[0], sim.Options{}))
 	r.Resources.Fsyncs /= 2 // The real cluster counts writes.
 	cpu := 2*time.Duration(r.Resources.MessageCount)*c.message + time.Duration(r.Resources.Fsyncs)*c.logWrite
-	r.Measured = &result.Measurement{LogWriteNS: int64(2*sync + c.logWrite), CPUTimeNS: int64(cpu)}
+	r.Measured = &result.Measurement{LogWriteNS: int64(2*sync + c.logWrite), CPUTimeNS: int64(float64(cpu) * (1 - c.throttled))}
 	return r, nil
 }
 
@@ -246,6 +252,25 @@ func TestSharing(t *testing.T) {
 	} {
 		if got := sharing(pools); got["cpus"]+" "+got["shared-cpus"] != want {
 			t.Errorf("got %v, want %s", got, want)
+		}
+	}
+}
+
+func TestQuarterOfACPUIsASlowCPU(t *testing.T) {
+	s, cluster := studyOf(t, "protocol: to, clients: [2, 12], duration: 1s, network: 0s, fsync: 0s")
+	cluster.cpus, cluster.throttled = 1, 0.75
+	var notes string
+	s.Slices, s.Note = 1, func(text string) { notes += text }
+	fit := must(s.Probe())
+	measureAll(s, fit)
+	run := must(s.Spec.Expand())[0]
+	if run.CPUs != 1 || !near(run.CPUMessage, cluster.message, 0.25) || !strings.Contains(notes, "0.25 CPUs, which the model treats as 1 at 25% speed") {
+		t.Errorf("fitted %s, with the notes %q", run.Command(), notes)
+	}
+	for throttled, resumes := range map[float64]bool{0.75: true, 0.5: false, 0: false} {
+		cluster.throttled = throttled
+		if err := s.CheckFit(fit); (err == nil) != resumes {
+			t.Errorf("with %v CPUs: %v", 1-throttled, err)
 		}
 	}
 }

@@ -42,18 +42,27 @@ const (
 
 // sharing returns the settings that describe pools of CPUs.
 func sharing(pools []machine.Pool) values {
-	cpus := pools[slices.IndexFunc(pools, func(p machine.Pool) bool { return len(p.Nodes) > 0 })].CPUs
+	cpus := pools[slices.IndexFunc(pools, func(p machine.Pool) bool { return len(p.Nodes) > 0 })].WholeCPUs()
 	shared := cpushare.Sharing{All: len(pools) == 1}
 	for _, p := range pools {
 		group := cpushare.Group{Clients: p.Clients, Nodes: p.Nodes}
-		if p.CPUs != cpus || len(p.Nodes) == 0 { // Another value of cpus should not change the clients' machine.
-			group.CPUs = p.CPUs
+		if p.WholeCPUs() != cpus || len(p.Nodes) == 0 { // Another value of cpus should not change the clients' machine.
+			group.CPUs = p.WholeCPUs()
 		}
 		if !group.IsOneNode() || group.CPUs > 0 {
 			shared.Groups = append(shared.Groups, group)
 		}
 	}
 	return values{"cpus": strconv.Itoa(cpus), "shared-cpus": shared.String()}
+}
+
+// countCPUs returns the CPUs of all pools, and those of the model, which has only whole ones.
+func countCPUs(pools []machine.Pool) (actual, whole float64) {
+	for _, p := range pools {
+		actual += p.CPUs
+		whole += float64(p.WholeCPUs())
+	}
+	return actual, whole
 }
 
 // machineProbes have one client, the lightest load of the study, and its heaviest.
@@ -102,6 +111,16 @@ func (p *prober) fitMachines(f *Fit, warn func(string)) error {
 		f.OtherCPU += one.measured.Measured.OtherCPU / float64(len(probes))
 	}
 
+	actual, whole := countCPUs(p.Cluster.CPUPools())
+	if actual != whole {
+		f.QuotaCPUs = actual
+		warn(fmt.Sprintf("quotas allow %.4g CPUs, which the model treats as %v at %.0f%% speed; it lacks the pauses of throttling, so expect errors in latency",
+			actual, whole, 100*actual/whole))
+	}
+	cpuTimePer := func(r *result.Result, steps uint64) rng.Dist {
+		inModel := time.Duration(float64(r.Measured.CPUTimeNS) * whole / actual)
+		return rng.Constant(max(inModel/time.Duration(max(steps, 1)), time.Microsecond))
+	}
 	// The first guess is that half of a round trip, and half of a write with its two syncs, is spent waiting.
 	waiting := func(ns int64) rng.Dist {
 		return rng.Lognormal(max(time.Duration(ns)/4, time.Microsecond), latencySigma)
@@ -140,10 +159,6 @@ func (p *prober) solveMachines(q problem) (*solution, error) {
 		p.finalCosts = solved
 	}
 	return solved, err
-}
-
-func cpuTimePer(r *result.Result, steps uint64) rng.Dist {
-	return rng.Constant(max(time.Duration(r.Measured.CPUTimeNS)/time.Duration(max(steps, 1)), time.Microsecond))
 }
 
 // fixes reports whether the user has chosen one value of a cost for all runs. Several values are alternatives to the machines,

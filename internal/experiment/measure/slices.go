@@ -13,10 +13,12 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/realcluster/load"
 	"interleave/internal/realcluster/transport"
 	"interleave/reports/result"
+	"interleave/sim/spec"
 )
 
 // A machine's speed drifts over seconds, by more than many protocols differ. The rows that are compared
@@ -171,6 +173,7 @@ func (s *Study) measureGroup(show func(share float64), group []int, done func(in
 	}
 	// The rows that have finished are kept after an error too.
 	err = s.interleave(show, rows)
+	s.noteLostSlices(rows)
 	for at, i := range group {
 		if !rows[at].finished() {
 			continue
@@ -188,6 +191,26 @@ func (s *Study) measureGroup(show func(share float64), group []int, done func(in
 		}
 	}
 	return err
+}
+
+// noteLostSlices says what is lost of a group that has ended early. A later command could not use these slices, because
+// its own would neither continue their open requests nor share the machine's state with them.
+func (s *Study) noteLostSlices(rows []*slicedRun) {
+	var lost, runs int
+	for _, r := range rows {
+		if r.taken > 0 && !r.finished() {
+			lost += r.taken
+			runs++
+		}
+	}
+	if lost > 0 {
+		s.Note(fmt.Sprintf("discarding %s of %s", units.Plural(lost, "measured slice"), units.Plural(runs, "unfinished run")))
+	}
+}
+
+// MayAlternate reports whether the slices of several runs may alternate, which only their predictions can settle.
+func (s *Study) MayAlternate() bool {
+	return s.slices() > 1 && slices.ContainsFunc(s.Runs[1:], func(r spec.Run) bool { return r.Seed == s.Runs[0].Seed && r.Rate == 0 && r.History == "" })
 }
 
 // interleave measures rows in rounds, together with the probes if those are unfinished.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/reports/result"
 )
 
 // slowFit makes a transaction of one operation take some tens of milliseconds.
@@ -75,6 +76,30 @@ func TestGroups(t *testing.T) {
 		}
 		if fmt.Sprint(got) != want {
 			t.Errorf("%s: got %v, want %s", yaml, got, want)
+		}
+	}
+}
+
+func TestInterruptionSaysWhatIsLost(t *testing.T) {
+	for after, want := range map[int]string{
+		1:  "0 [discarding 1 measured slice of 1 unfinished run]",
+		7:  "0 [discarding 7 measured slices of 3 unfinished runs]",
+		10: "1 [discarding 6 measured slices of 2 unfinished runs]",
+		12: "3 []",
+	} {
+		s, cluster := studyOf(t, "protocol: [to, occ, mvto], ops: 1, clients: 1, duration: 2s")
+		var notes []string
+		cluster.failsAfter, s.Note = after, func(text string) { notes = append(notes, text) }
+		must(0, s.Predict(slowFit))
+		kept := 0
+		err := s.Measure([]int{0, 1, 2}, func(int, *result.Result) error { kept++; return nil })
+		if got := fmt.Sprint(kept, notes); got != want {
+			t.Errorf("after %d slices: got %s (%v), want %s", after, got, err, want)
+		}
+	}
+	for yaml, want := range map[string]bool{"seed: 1": true, "rate: 9": false, "protocol: to, seed: [1, 2]": false} {
+		if s, _ := studyOf(t, yaml); s.MayAlternate() != want {
+			t.Errorf("%s: MayAlternate is not %v", yaml, want)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func TestPools(t *testing.T) {
 		"two containers":    {allotments{under(1, 1.5, wide), under(2, 1.5, wide)}, "[{3 true [0]}]"},
 		"oversubscribed":    {allotments{under(1, 6, wide), under(2, 6, wide)}, "[{8 true [0]}]"},
 		"a quota and a pin": {allotments{on("a", 0), under(1, 2, wide)}, "[{3 true [0]}]"},
-		"a small quota":     {allotments{under(1, 0.2, wide)}, "[{1 true []}]"},
+		"a small quota":     {allotments{under(1, 0.2, wide)}, "[{0.2 true []}]"},
 		"a tight quota":     {allotments{under(1, 1, on("a", 0)), under(1, 1, on("a", 1))}, "[{1 true [0]}]"},
 		"an ample quota":    {allotments{under(1, 2, on("a", 0)), under(1, 2, on("a", 1))}, "[{1 true []} {1 false [0]}]"},
 	} {
@@ -56,6 +56,7 @@ func TestMeterReadsTheTightestQuota(t *testing.T) {
 	for _, groups := range []string{"0::/job/step/task", "3:cpuset:/\n2:cpu,cpuacct:/job/step"} {
 		root := fstest.MapFS{
 			"proc/self/cgroup":            file(groups),
+			"proc/self/mountinfo":         file("2 1 0:2 / /sys/fs/cgroup rw - cgroup2 none rw\n3 1 0:3 / /sys/fs/cgroup/cpu rw - cgroup none rw,cpu,cpuacct"),
 			v2 + "cpu.max":                file("100000 50000"),
 			v2 + "step/cpu.max":           file("300000 100000"),
 			v2 + "step/task/cpu.max":      file("max 100000"),
@@ -70,6 +71,33 @@ func TestMeterReadsTheTightestQuota(t *testing.T) {
 		root[v1+"cpuacct.usage"] = file("1500000000")
 		if got := m.utilizationAt(began.Add(time.Second)); m.quota != 2 || got != 0.75 {
 			t.Errorf("%q: %v of %v CPUs, want 0.75 of 2", groups, got, m.quota)
+		}
+	}
+}
+
+// The job may use a quarter of a CPU. In a second it uses 200 ms, and is throttled in six of the ten periods.
+func TestMeterWithSeparateAccounting(t *testing.T) {
+	for accounting, want := range map[string]float64{
+		"2:cpuacct:/pod/job/step": 0.8, "2:cpuacct:/renamed": 0.8, "2:cpuacct:/": 0.6, "0::/pod/job": 0.6,
+	} {
+		root := fstest.MapFS{
+			"proc/self/cgroup": file("1:cpu:/pod/job/step\n" + accounting),
+			"proc/self/mountinfo": file("2 1 0:2 /pod /cpu rw - cgroup none rw,cpu\n3 1 0:3 / /acct rw - cgroup none rw,cpuacct\n" +
+				"4 1 0:4 / /unified rw - cgroup2 none rw"),
+			"cpu/job/cpu.cfs_quota_us":  file("25000"),
+			"cpu/job/cpu.cfs_period_us": file("100000"),
+			"cpu/job/cgroup.procs":      file("7"),
+			"acct/renamed/cgroup.procs": file("7"),
+			"acct/cgroup.procs":         file("1\n7"),
+		}
+		began := time.Now()
+		m := startMeter(root, []int{0}, began)
+		root["cpu/job/cpu.stat"] = file("nr_periods 10\nnr_throttled 6\nthrottled_time 9")
+		root["acct/pod/job/cpuacct.usage"] = file("200000000")
+		root["acct/renamed/cpuacct.usage"] = file("200000000")
+		root["acct/cpuacct.usage"] = file("3000000000")
+		if got := m.utilizationAt(began.Add(time.Second)); m.quota != 0.25 || got != want {
+			t.Errorf("%s: %v of %v CPUs, want %v of 0.25", accounting, got, m.quota, want)
 		}
 	}
 }

@@ -6,16 +6,14 @@ import (
 	"os"
 	"strings"
 	"time"
-
-	"interleave/internal/base/cgroup"
 )
 
 // CPUMeter measures how busy some CPUs are, with the work of any process. It reads 0 on systems other than Linux.
 type CPUMeter struct {
 	root  fs.FS
 	cpus  []int
-	quota float64      // in CPUs, or 0
-	group cgroup.Group // has the quota
+	quota float64    // in CPUs, or 0
+	used  cpuCounter // of the group that has the quota
 	start cpuReading
 }
 
@@ -38,7 +36,9 @@ func StartMeterOf(cpu int) CPUMeter {
 
 func startMeter(root fs.FS, cpus []int, now time.Time) CPUMeter {
 	m := CPUMeter{root: root, cpus: cpus}
-	m.quota, m.group = tightestQuota(root)
+	if quota, group := tightestQuota(root); quota > 0 {
+		m.quota, m.used = quota, counterOf(root, group)
+	}
 	m.start = m.read(now)
 	return m
 }
@@ -55,7 +55,7 @@ func (m CPUMeter) read(now time.Time) cpuReading {
 		r.total += busy + idle + ioWait
 	}
 	if m.quota > 0 {
-		r.used = cpuTimeOf(m.root, m.group)
+		r.used = m.used.read(m.root)
 	}
 	return r
 }

@@ -31,7 +31,7 @@ func OwnAllotment() Allotment {
 }
 
 // Count returns the number of CPUs that the process could keep busy if it were alone.
-func (a Allotment) Count() int { return allotments{a}.capacity() }
+func (a Allotment) Count() float64 { return allotments{a}.capacity() }
 
 // UsableCPUs returns the numbers of the CPUs on which this process may run, in ascending order.
 func UsableCPUs() []int {
@@ -46,10 +46,13 @@ func UsableCPUs() []int {
 
 // Pool is a number of CPUs, with the processes that compete for them.
 type Pool struct {
-	CPUs    int
-	Clients bool  // the commanding process is among them
-	Nodes   []int // from 0, in ascending order
+	CPUs    float64 // a fraction only under a quota
+	Clients bool    // the commanding process is among them
+	Nodes   []int   // from 0, in ascending order
 }
+
+// WholeCPUs returns the nearest number of CPUs that a simulated machine can have.
+func (p Pool) WholeCPUs() int { return max(1, int(math.Round(p.CPUs))) }
 
 // Pools puts each process in exactly one pool. Processes that compete, directly or through others, share a pool. The
 // clients' pool is first, and the others are in the order of their first nodes.
@@ -110,8 +113,8 @@ func (all allotments) distinctCPUs() int {
 	return len(slices.Compact(cpus))
 }
 
-// capacity returns the number of CPUs that processes on one kernel can keep busy. It is rounded, and at least 1.
-func (all allotments) capacity() int {
+// capacity returns the number of CPUs that processes on one kernel can keep busy.
+func (all allotments) capacity() float64 {
 	var total float64
 	counted := map[Quota]bool{}
 	for _, a := range all {
@@ -125,5 +128,6 @@ func (all allotments) capacity() int {
 			total += float64(cpus)
 		}
 	}
-	return max(1, min(int(math.Round(total)), all.distinctCPUs()))
+	const steps = 1000 // The smallest quota is 1 ms in a second. Rounding keeps a sum such as 0.7 + 0.2 + 0.1 whole.
+	return min(math.Round(total*steps)/steps, float64(all.distinctCPUs()))
 }

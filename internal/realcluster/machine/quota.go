@@ -37,16 +37,35 @@ func tightestQuota(root fs.FS) (cpus float64, owner cgroup.Group) {
 	return cpus, owner
 }
 
-// cpuTimeOf returns the CPU time that a group has used, or 0 if the kernel does not provide it.
-func cpuTimeOf(root fs.FS, group cgroup.Group) time.Duration {
-	var n time.Duration
-	if group.V1 {
-		_, _ = fmt.Sscan(readText(root, group.Dir+"/cpuacct.usage"), &n)
-		return n
+// cpuCounter is a number in a file of the kernel that grows with the CPU time of a group.
+type cpuCounter struct {
+	file, label string // The number follows the label.
+	unit        time.Duration
+}
+
+// counterOf returns the best counter for a group with a quota.
+func counterOf(root fs.FS, group cgroup.Group) cpuCounter {
+	if !group.V1 {
+		return cpuCounter{group.Dir + "/cpu.stat", "usage_usec ", time.Microsecond}
 	}
-	_, value, _ := strings.Cut(readText(root, group.Dir+"/cpu.stat"), "usage_usec ")
+	// Version 1 counts in the controller cpuacct, which may have its own hierarchy, and divide the processes differently.
+	processes := readText(root, group.Dir+"/cgroup.procs")
+	for _, g := range cgroup.Of(root, "cpuacct") {
+		if g.V1 && (g.Path == group.Path || processes != "" && processes == readText(root, g.Dir+"/cgroup.procs")) {
+			return cpuCounter{g.Dir + "/cpuacct.usage", "", time.Nanosecond}
+		}
+	}
+	// A group has used its whole quota in each period in which it was throttled, which gives a lower bound.
+	quota := cpuCounter{group.Dir + "/cpu.cfs_quota_us", "", time.Microsecond}.read(root)
+	return cpuCounter{group.Dir + "/cpu.stat", "nr_throttled ", quota}
+}
+
+// read returns the time, or 0 if the kernel does not provide it.
+func (c cpuCounter) read(root fs.FS) time.Duration {
+	var n int64
+	_, value, _ := strings.Cut(readText(root, c.file), c.label)
 	_, _ = fmt.Sscan(value, &n)
-	return n * time.Microsecond
+	return time.Duration(n) * c.unit
 }
 
 // readText returns a file of the kernel, or "" if this system does not have it.
