@@ -38,7 +38,7 @@ var (
 	headerFile   = &fileKind{"a C header", "if it is the config.h of DBx1000 or Deneva, run it with simulate run --spec PATH"}
 	xmlFile      = &fileKind{"an XML file", "if it is a BenchBase configuration, run it with simulate run --spec PATH"}
 	sqlFile      = &fileKind{"a SQL file", "run it with simulate run --sql PATH or simulate schedule --file PATH"}
-	linkFile     = &fileKind{"a file with a web UI link", "pass its content to simulate run --link"}
+	linkFile     = &fileKind{"a file with a web UI link", "use simulate run --link PATH"}
 	labFile      = &fileKind{"the definition of a lab", "pass its directory to simulate lab"}
 	nightlyFile  = &fileKind{"the history of a nightly job", "pass its directory to simulate nightly --dir"}
 	sumsFile     = &fileKind{"the checksums of an --out directory", "pass its directory to simulate verify"}
@@ -91,7 +91,7 @@ var fileInputs = map[string]fileInput{
 	"--spec":    specInput, "--speed": specInput, "--sql": sqlInput, "--schema": sqlInput,
 	"--file":      {"a schedule or SQL sessions", []*fileKind{sqlFile}},
 	"--ycsb-file": {"a YCSB property file", []*fileKind{specFile}}, // A property file can look like YAML.
-	"--link":      {want: "a URL"},
+	"--link":      {"a URL, or a file that has one", []*fileKind{linkFile}},
 }
 
 // wrongKindError returns an error for the first input of c that is a known kind of file, but not one

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -132,18 +133,33 @@ func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Resul
 	}
 }
 
-// resolveLink returns the link that a value of --link gives: the value itself, or the one in the file that it names.
-func resolveLink(value string) (string, error) {
-	if strings.ContainsAny(value, "#=") || strings.Contains(value, "://") {
-		return value, nil
+// resolveLink returns the link that a value of --link gives: the one in the value itself, or in the file that it names.
+func resolveLink(value string) (link string, notes []string, _ error) {
+	info, err := os.Stat(value)
+	isFile := err == nil && !info.IsDir()
+	switch {
+	case isFile && hasRuns(value):
+		return value, []string{fmt.Sprintf("link: %s is read as settings; for the file, write ./%[1]s", value)}, nil
+	case !isFile && (strings.ContainsAny(value, "#=") || strings.Contains(value, "://")):
+		return weblink.Unwrap(value), nil, nil
 	}
+	const want = "want a URL from the web UI or from --print-link, or a file that has one on a single line"
 	text, err := input.ReadFile(value, spec.MaxFileBytes)
-	links := slices.DeleteFunc(strings.Fields(string(text)), func(word string) bool { return !strings.Contains(word, "=") })
-	if err == nil && len(links) != 1 {
-		err = fmt.Errorf("%s contains %d links or parts of links", value, len(links))
-	}
 	if err != nil {
-		return "", fmt.Errorf("link: %w: want a URL from the web UI or from --print-link, or a file that has one on a single line", err)
+		return "", nil, fmt.Errorf("link: %w: %s", err, want)
 	}
-	return links[0], nil
+	if link, err = weblink.Find(string(text)); err != nil {
+		return "", nil, fmt.Errorf("link: %s %w: %s", value, err, want)
+	}
+	return link, nil, nil
+}
+
+// hasRuns reports whether a text is a link with valid settings.
+func hasRuns(text string) bool {
+	link, err := live.ParseLink(text)
+	if err != nil {
+		return false
+	}
+	_, runs, _ := link.Open() // Runs come with an error if only the web UI rejects them.
+	return runs != nil
 }

@@ -2,8 +2,10 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -133,6 +135,22 @@ func (f *thresholdsFlag) Set(text string) error {
 func (f *thresholdsFlag) Type() string { return "condition" }
 
 func (f *thresholdsFlag) allowed() string { return allowedExpression(f.err) }
+
+// noteLostPercent says how each bound of the conditions is read, if it seems to have lost its percent sign.
+func noteLostPercent(env *environment, dialect metric.Dialect, conditions ...string) {
+	for _, clause := range metric.Clauses(strings.Join(conditions, ",")) {
+		all, err := dialect.Parse(reports.KnownMetrics(), clause)
+		if err != nil || !dialect.MayLackPercent(all[0]) { // Errors are reported where the condition is used.
+			continue
+		}
+		c := all[0]
+		reading := c.Value + "/s"
+		if c.Metric.Unit == metric.Share {
+			reading = fmt.Sprintf("%.6g%%", 100*c.Bound)
+		}
+		env.notef("the bound of %q means %s;\n  for a percentage, write %s%%, or %[3]s%%%% in a batch file", c, reading, c.Value)
+	}
+}
 
 // allowedExpression describes the allowed values of a flag that takes a metric expression. err is the
 // error from parsing the value, or nil if the value is missing.

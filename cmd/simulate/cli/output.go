@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
@@ -218,6 +219,7 @@ func (o *output) checkThresholds(results []*reports.Result) {
 	if thresholds == nil || len(results) == 0 {
 		return
 	}
+	noteLostPercent(o.env, metric.Threshold, thresholds.String())
 	text, met := reports.CheckThresholds(thresholds, results, o.env.terminal.width)
 	if !met {
 		o.env.fail()

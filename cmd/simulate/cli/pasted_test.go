@@ -16,6 +16,7 @@ import (
 	"interleave/internal/experiment/fuzzer"
 	"interleave/internal/render/suggest"
 	"interleave/internal/testutil/suite"
+	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -173,15 +174,52 @@ func TestSingleQuotesFromCmd(t *testing.T) {
 func TestLinkInAFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	link := succeed(t, pastedRun+"--print-link")
-	write(t, "two.txt", link+link)
+	write(t, "two.txt", link+strings.Replace(link, "2pl", "occ", 1))
 	wantOutput(t, "run --link two.txt", exitBadInput, "two.txt contains 2 links")
 	redirect(t, "My solution:\n"+link+"Thanks!\n", "link.txt", charmap.CodePage437)
 	if got, want := succeed(t, "run --link link.txt"), succeed(t, "run --link "+link); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
+	for _, name := range []string{"theta=0.8.txt", "run#2.md", "protocol=occ.txt", "./theta=0.8"} {
+		write(t, name, "See [my run]("+strings.TrimSpace(link)+").")
+		wantOutput(t, "run --link "+name, exitOK, "results match the link")
+	}
+	wantOutput(t, "run --print-spec --link theta=0.8", exitOK, "theta: 0.8", "for the file, write ./theta=0.8")
+	wantOutput(t, "run --link <"+strings.TrimSpace(link)+">", exitOK, "results match the link")
 	if err := os.Truncate("link.txt", 0); err != nil {
 		t.Fatal(err)
 	}
 	wantOutput(t, "run --link link.txt", exitBadInput, "link.txt contains 0 links")
 	wantOutput(t, "run --link missing.txt", exitBadInput, "missing.txt", "or a file")
+}
+
+func TestLostPercentSignIsNoted(t *testing.T) {
+	const peak, tune = "run --print-spec --clients peak --subject-to ", "tune --budget 1 --subject-to "
+	for line, want := range map[string]string{
+		peak + "abort_ratio<1":           "100%",
+		peak + "p99<1s,starved<=1.0":     "100%",
+		peak + "abort_ratio<1%":          "",
+		peak + "abort_ratio<100%":        "",
+		peak + "abort_ratio<0.99":        "",
+		peak + "overloaded<1":            "",
+		peak + "fairness_clients>=1":     "",
+		peak + "throughput>=90":          "",
+		tune + "abort_ratio<1":           "100%",
+		tune + "throughput>=90":          "90/s",
+		tune + "throughput>=90/s":        "",
+		tune + "throughput>=49":          "",
+		tune + "throughput>=100":         "",
+		pastedRun + "--require failed<1": "100%",
+		"run --protocol occ --distribution uniform --until abort_ratio>5": "500%",
+	} {
+		engine := sim.Run
+		if strings.Contains(line, "--until") {
+			engine = panics // The note precedes the search.
+		}
+		_, errs, _ := command(engine, "", strings.Fields(line)...)
+		_, reading, _ := strings.Cut(errs, `" means `)
+		if got, _, _ := strings.Cut(reading, ";"); got != want {
+			t.Errorf("%s: want the reading %q in: %s", line, want, errs)
+		}
+	}
 }

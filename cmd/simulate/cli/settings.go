@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"interleave/cmd/live"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/protofile"
@@ -85,6 +86,7 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 			env.notef("the spec's metric has no effect on %s, only on run and report", name)
 		}
 		noteOtherReadings(env, s.command, merged.Ambiguities())
+		noteLostPercent(env, metric.Threshold, merged.Texts("subject-to")...)
 		noteUniformKeys(env, s.command, merged, runs)
 		if s.command.Flags().Changed(protofile.Flag) {
 			noteUnusedFiles(env, runs)
@@ -169,7 +171,8 @@ func (s *settingsFlags) applyFlags(merged *spec.Spec) error {
 
 // loadLink loads the settings of --link into merged.
 func (s *settingsFlags) loadLink(merged *spec.Spec) (err error) {
-	if s.link, err = resolveLink(s.link); err != nil {
+	var ambiguity []string
+	if s.link, ambiguity, err = resolveLink(s.link); err != nil {
 		return err
 	}
 	link, err := live.ParseLink(s.link)
@@ -188,7 +191,7 @@ func (s *settingsFlags) loadLink(merged *spec.Spec) (err error) {
 		// The runs differ from those of the link, but may still solve its exercise.
 		link = live.Link{Task: link.Task}
 	}
-	s.parsedLink, s.linkNotes = link, append(otherCommand, linked.Notes()...)
+	s.parsedLink, s.linkNotes = link, slices.Concat(ambiguity, otherCommand, linked.Notes())
 	return merged.Load("link", []byte(linked.YAML()))
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
@@ -68,6 +69,7 @@ func planTuning(env *environment, settings *settingsFlags, options *tune.Options
 	if err != nil {
 		return nil, err
 	}
+	noteLostPercent(env, metric.Constraint, options.SubjectTo...)
 	plan, err := tune.New(s, runs, *options)
 	if err != nil {
 		return nil, bad(err)

@@ -106,6 +106,7 @@ func (cmd *runCommand) findLimits(c *cobra.Command) error {
 	if err := cmd.until.check(s, all); err != nil { // Every part refuses what the whole does.
 		return err
 	}
+	noteLostPercent(cmd.env, metric.Until, cmd.until.String())
 	sw, err := cmd.newSweep(c, s, all, searchedSweep)
 	if err != nil {
 		return err

@@ -145,6 +145,19 @@ func (d Dialect) readBound(c *Comparison) (want string) {
 	return ""
 }
 
+// MayLackPercent reports whether a bound is more plausible with a percent sign, which a batch file drops.
+func (d Dialect) MayLackPercent(c Comparison) bool {
+	if _, err := strconv.ParseFloat(c.Value, 64); err != nil || c.Bound > 100 {
+		return false
+	}
+	if c.Metric.Unit == Share {
+		asksForAll := c.Bound == 1 && (c.Op == "=" || c.Op == ">=" && c.Metric.Better != Lower)
+		return c.Bound >= 1 && !asksForAll
+	}
+	const leastPercentOfBest = 50
+	return d == Constraint && c.Metric.Unit == Rate && c.Op[0] == '>' && c.Bound >= leastPercentOfBest && c.Bound < 100
+}
+
 // checkRelative rejects a relative bound that the best value itself would miss.
 func (c *Comparison) checkRelative() (want string) {
 	switch better := c.Metric.Better; {
