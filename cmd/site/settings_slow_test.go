@@ -27,6 +27,57 @@ func waitForFields(p *browser.Page, fields ...string) {
 	}
 }
 
+// varies returns a JavaScript condition: the controls under Vary show these settings, where "" stands for none.
+func varies(names ...string) string {
+	return "JSON.stringify([...document.querySelectorAll('.plan .varied')].map(e => e.value)) === " + quote(`["`+strings.Join(names, `","`)+`"]`)
+}
+
+func TestVaryTwoSettings(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&read=0.1,0.9&keys=500&"+tinyRuns)
+	p.Wait(experimentDone + " && " + varies("theta", "read"))
+	p.Wait("document.querySelector('#form-values-2').value === '10%, 90%'")
+	p.Wait("!document.querySelector('#form-read, #form-varied [value=read], #form-varied-2 [value=theta]')")
+	audit(t, p)
+	enter(p, "#form-values-2", "most")
+	p.Wait(shows(".values .problem", "Share of reads"))
+	enter(p, "#form-values-2", "10, 50, 90")
+	p.Wait(shows("#form-run", "Run 6 simulations"))
+
+	t.Log("A search varies neither setting, and both return afterwards.")
+	p.Click(".segments button:nth-child(2)")
+	waitForFields(p, "command=tune", "theta=0.9", "read=")
+	p.Click(".segments button:nth-child(1)")
+	waitForFields(p, "theta=0,0.9", "read=10%, 50%, 90%")
+	p.Wait(varies("theta", "read"))
+
+	t.Log("Each control restores its own setting, and the second takes the place of the first.")
+	choose(p, "#form-varied-2", "keys")
+	waitForFields(p, "theta=0,0.9", "read=", "keys=100,1000,10000,100000")
+	choose(p, "#form-varied", "")
+	p.Wait(varies("keys", ""))
+	choose(p, "#form-varied-2", "clients")
+	waitForFields(p, "theta=0.9", "clients=4,8,16,32,64")
+	p.Click("#form-peak")
+	p.Wait(varies("keys", ""))
+	choose(p, "#form-varied", "")
+	p.Wait(varies(""))
+	waitForFields(p, "keys=500", "clients=peak")
+
+	t.Log("A third swept setting stays in its field until a control is free.")
+	visit(p, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&clients=2,4&shards=1,2&"+tinyRuns)
+	p.Wait(varies("theta", "clients") + " && " + shows("#form-run", "Run 8 simulations"))
+	p.Wait("document.querySelector('#form-shards').value === '1, 2'")
+	choose(p, "#form-workload", "queue")
+	p.Wait(varies("clients", "shards"))
+
+	t.Log("The preset of the map fills both controls.")
+	p.Click(".presets button:nth-child(2)")
+	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "of 144"))
+	p.Click("#form-run")
+	p.Wait(shows("#form-run", "Run 144 simulations"))
+}
+
 func TestSettings(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
@@ -43,6 +94,8 @@ func TestSettings(t *testing.T) {
 	audit(t, p)
 	enter(p, "#form-clients", "128,256")
 	waitForFields(p, "clients=128,256")
+	p.Wait(varies("theta", "clients"))
+	choose(p, "#form-varied-2", "")
 	enter(p, "#form-clients", "8")
 	enter(p, "#form-keys", "1,500")
 	waitForFields(p, "keys=1500")

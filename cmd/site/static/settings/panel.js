@@ -3,6 +3,7 @@
 import {icon, linkButton} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {checkbox, listInput, textInput, toggled, withValue} from './controls.js'
+import {maxVaried} from './plan.js'
 import {protocolChoice, protocolsOf} from './protocols.js'
 import {searchSections} from './search.js'
 import {splitList} from './settings.js'
@@ -44,11 +45,7 @@ function protocolSection(fields) {
 
 /** @param {Fields} fields */
 function varySection(fields) {
-	const {plan, settings} = fields, {varied, variables} = plan
-	const option = (/** @type {Setting} */ {name, label}) => h('option', {value: name}, label)
-	const isCommon = (/** @type {Setting} */ {name}) => settings.catalog.common.includes(name)
-	const isListedByGroup = (/** @type {Setting} */ setting) => !isCommon(setting) && (plan.listsAllVariables || setting === varied)
-	const groups = Map.groupBy(variables.filter(isListedByGroup), setting => setting.group)
+	const {plan, settings} = fields, {varied} = plan
 	const toggleAll = () => {
 		plan.listsAllVariables = !plan.listsAllVariables
 		settings.redraw()
@@ -56,14 +53,9 @@ function varySection(fields) {
 	const setRuns = withValue(text => { plan.runs = Math.max(1, Math.round(Number(text))) })
 	return h('section', {key: 'vary'},
 		h('h2', {}, h('label', {for: 'form-varied'}, 'Vary'), linkButton(plan.listsAllVariables ? 'List the usual settings' : 'List all settings', toggleAll)),
-		h('select', {id: 'form-varied', value: varied?.name ?? '', onchange: withValue(name => plan.vary(settings.find(name)))},
-			variables.filter(isCommon).map(option),
-			h('option', {value: ''}, 'Nothing'),
-			[...groups].map(([label, members]) => h('optgroup', {label, key: label}, members.map(option))),
-		),
 		h('div', {class: 'fields values'},
-			varied && [valuesRow(fields, varied), fields.claim(varied.name), fields.claim(varied.alias)],
-			h('label', {for: 'form-seed', key: 'seed'}, varied ? 'Runs per value' : 'Runs'),
+			[...varied, undefined].slice(0, maxVaried).map((setting, index) => variedRows(fields, setting, index)),
+			h('label', {for: 'form-seed', key: 'seed'}, ['Runs', 'Runs per value', 'Runs per pair'][varied.length]),
 			h('input', {type: 'number', min: 1, value: plan.runs || '', onchange: setRuns, ...fields.props('seed')}),
 			plan.hasUsualSeeds && fields.claim('seed'),
 		),
@@ -71,20 +63,45 @@ function varySection(fields) {
 }
 
 /**
- * The values of the varied setting: a checkbox for each choice, or else a text.
+ * One control under Vary: the choice of a setting, and its values.
+ * @param {Fields} fields
+ * @param {Setting | undefined} varied
+ * @param {number} index
+ */
+function variedRows(fields, varied, index) {
+	const {plan, settings} = fields, isFirst = index === 0, suffix = isFirst ? '' : `-${index + 1}`
+	const variables = plan.variables.filter(setting => setting === varied || !plan.varied.includes(setting))
+	const option = (/** @type {Setting} */ {name, label}) => h('option', {value: name}, label)
+	const isCommon = (/** @type {Setting} */ {name}) => settings.catalog.common.includes(name)
+	const isListedByGroup = (/** @type {Setting} */ setting) => !isCommon(setting) && (plan.listsAllVariables || setting === varied)
+	const groups = Map.groupBy(variables.filter(isListedByGroup), setting => setting.group)
+	const onchange = withValue(name => plan.vary(settings.find(name), varied))
+	return [
+		h('select', {id: `form-varied${suffix}`, class: 'varied', 'aria-label': isFirst ? undefined : 'Also vary', value: varied?.name ?? '', onchange},
+			variables.filter(isCommon).map(option),
+			h('option', {value: ''}, isFirst ? 'Nothing' : 'No second setting'),
+			[...groups].map(([label, members]) => h('optgroup', {label, key: label}, members.map(option))),
+		),
+		varied && [valuesRow(fields, varied, `form-values${suffix}`), fields.claim(varied.name), fields.claim(varied.alias)],
+	]
+}
+
+/**
+ * The values of a varied setting: a checkbox for each choice, or else a text.
  * @param {Fields} fields
  * @param {Setting} setting
+ * @param {string} id
  */
-function valuesRow(fields, setting) {
-	const field = fields.field(setting), chosen = splitList(field.values)
+function valuesRow(fields, setting, id) {
+	const field = fields.field(setting), chosen = splitList(field.values), name = `Values of ${setting.label}`
 	const choices = setting.choices.map(choice => choice.value)
 	if (choices.length === 0 || setting.open || !chosen.every(value => choices.includes(value))) {
-		const props = {...field.props, id: 'form-values', title: `${setting.help} Allowed: ${setting.allowed}.`}
-		return [h('label', {for: props.id}, 'Values'), listInput({...field, props})]
+		const props = {...field.props, id, 'aria-label': name, title: `${setting.help} Allowed: ${setting.allowed}.`}
+		return [h('label', {for: id}, 'Values'), listInput({...field, props})]
 	}
-	return h('div', {class: 'choices', role: 'group', 'aria-label': 'Values'}, setting.choices.map(({value, label}) => {
+	return h('div', {class: 'choices', role: 'group', 'aria-label': name}, setting.choices.map(({value, label}) => {
 		const toggle = (/** @type {boolean} */ checked) => field.onChange([toggled(chosen, value, checked).join()])
-		return checkbox(chosen.includes(value), toggle, {id: `form-value-${value}`}, label)
+		return checkbox(chosen.includes(value), toggle, {id: `${id}-${value}`}, label)
 	}))
 }
 
@@ -106,7 +123,7 @@ function loadRows(fields) {
 	const {link, plan, settings} = fields, clients = settings.get('clients')
 	if (plan.task.command === 'tune' || !settings.applies(link, clients)) return fields.rows('clients')
 	const setPeak = (/** @type {boolean} */ checked) => {
-		if (plan.varied === clients) plan.vary(undefined) // The search varies the clients itself.
+		plan.stopVarying(clients) // The search varies the clients itself.
 		plan.set(clients, checked ? ['peak'] : [])
 	}
 	const peak = checkbox(plan.isAtPeak, setPeak, {id: 'form-peak'}, 'Run each protocol at its peak load')
@@ -136,10 +153,10 @@ function limitRow(fields) {
  */
 function lengthRows(fields) {
 	const {link, plan, settings} = fields, classes = settings.get('classes'), ops = settings.get('ops')
-	if (!settings.applies(link, classes) || plan.varied === classes) return fields.rows('ops')
+	if (!settings.applies(link, classes) || plan.varied.includes(classes)) return fields.rows('ops')
 	const {value, label, help} = settings.catalog.shortAndLong, isChosen = link.getAll('classes').join() === value
 	const choose = (/** @type {boolean} */ checked) => {
-		if (plan.varied === ops) plan.vary(undefined)
+		plan.stopVarying(ops)
 		plan.set(ops, [])
 		plan.set(classes, checked ? [value] : [])
 	}

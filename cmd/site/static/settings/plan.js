@@ -6,23 +6,26 @@ import {splitList, valuesOf} from './settings.js'
 
 /** @import {Setting} from './api.js' */
 
+/** The number of controls under Vary, one for each axis of a map. Any further setting is swept in its own field. */
+export const maxVaried = 2
+
 /**
  * Plan holds a link. Its other fields never affect what runs. They keep a control in its place while the user edits it,
  * and bring back values that an edit has displaced.
  */
 export class Plan {
 	link = new Link()
-	/** @type {Setting | undefined} the setting under Vary, even if it has only one value at the moment */
-	varied
+	/** @type {readonly Setting[]} the settings under Vary, even if they have only one value at the moment */
+	varied = []
 	/** @type {string[]} the protocols that have a checkbox */
 	listed = []
 	/** Vary lists every setting, instead of the usual ones. */
 	listsAllVariables = false
 
 	#settings
-	/** @type {string[] | undefined} the values that the varied setting had before it was varied */
-	#displaced
-	/** @type {Map<string, {link: Link, varied?: Setting}>} the plan as it was when the user last left each task */
+	/** @type {Map<Setting, string[]>} the values that the varied settings had before they were varied */
+	#displaced = new Map()
+	/** @type {Map<string, {link: Link, varied: readonly Setting[]}>} the plan as it was when the user last left each task */
 	#earlier = new Map()
 	#isRedrawPending = false
 
@@ -42,7 +45,7 @@ export class Plan {
 	get variables() {
 		const settings = this.#settings, {catalog} = settings
 		const all = new Set([...catalog.common.map(name => settings.get(name)), ...catalog.settings])
-		return [...all].filter(setting => setting === this.varied || setting.canVary && settings.applies(this.link, setting))
+		return [...all].filter(setting => this.varied.includes(setting) || setting.canVary && settings.applies(this.link, setting))
 	}
 
 	/** The settings that a search offers to try, except those that the link leaves no room for. */
@@ -61,26 +64,25 @@ export class Plan {
 	/** @param {Link} link */
 	open(link) {
 		this.link = link.get('command') ? link : new Link([['command', 'run'], ...link.without('view', 'command').fields])
-		this.varied = this.#displaced = undefined
+		this.#setVaried([])
 		this.listed = protocolsOf(this.#settings, link)
 		this.#earlier.clear()
-		if (this.isComparison) this.varied = this.#swept()[0]
+		if (this.isComparison) this.#setVaried(this.#swept())
 	}
 
 	/**
-	 * Takes a changed link. If a change of the workload has removed the varied setting, another takes its place.
+	 * Takes a changed link. If a change of the workload has removed all varied settings, another takes their place.
 	 * @param {Link} link
+	 * @param {Setting} [edited] keeps its place under Vary even if it has lost its values
 	 */
-	update(link) {
+	update(link, edited) {
 		const before = this.link, {varied, candidates} = this, protocols = protocolsOf(this.#settings, link)
 		this.link = link.get('protocol') ? link : link.with('protocol', protocols.join())
 		this.listed = [...new Set([...this.listed, ...protocols])]
 		if (before.get('clients') === 'peak' && !this.isAtPeak && this.task.command !== 'tune') this.link = this.link.without('subject-to')
-		if (varied && valuesOf(before, varied).length > 0 && valuesOf(link, varied).length === 0) {
-			this.varied = this.#displaced = undefined
-			if (!this.#settings.applies(link, varied) && this.#swept().length === 0) this.vary(this.#firstVariable())
-		}
-		if (this.isComparison) this.varied ??= this.#swept()[0]
+		const removed = varied.filter(setting => setting !== edited && valuesOf(before, setting).length > 0 && valuesOf(link, setting).length === 0)
+		if (this.isComparison) this.#setVaried([...varied.filter(setting => !removed.includes(setting)), ...this.#swept()])
+		if (this.varied.length === 0 && removed.some(setting => !this.#settings.applies(link, setting))) this.vary(this.#firstVariable())
 		this.#stopTrying(candidates.filter(name => !this.candidates.includes(name)))
 		this.#changed()
 	}
@@ -89,11 +91,7 @@ export class Plan {
 	 * @param {Setting} setting
 	 * @param {string[]} values
 	 */
-	set(setting, values) {
-		const {varied} = this
-		this.update(this.#settings.change(this.link, setting, values))
-		if (setting === varied) this.varied = varied
-	}
+	set(setting, values) { this.update(this.#settings.change(this.link, setting, values), setting) }
 
 	/**
 	 * Changes a field without the rules of the settings.
@@ -103,17 +101,20 @@ export class Plan {
 	setField(name, ...values) { this.update(this.link.withSetting(name, ...values)) }
 
 	/**
-	 * Gives the varied setting a single value again, and varies another.
+	 * Varies a setting, in addition to the others or in the place of one.
 	 * @param {Setting | undefined} setting
+	 * @param {Setting} [replaced] gets a single value again
 	 */
-	vary(setting) {
-		if (this.varied) this.set(this.varied, this.#displaced ?? [this.varied.typical])
-		this.varied = setting
+	vary(setting, replaced) {
+		if (replaced) this.set(replaced, this.#displaced.get(replaced) ?? [replaced.typical])
+		this.#setVaried(replaced ? this.varied.map(other => other === replaced ? setting : other) : [...this.varied, setting])
+		if (setting) this.#sweep(setting)
 		this.#changed()
-		this.#displaced = undefined
-		if (!setting || this.#swept().includes(setting)) return
-		this.#displaced = valuesOf(this.link, setting)
-		if (setting.sweep.length > 0) this.set(setting, [setting.sweep.join()])
+	}
+
+	/** @param {Setting} setting */
+	stopVarying(setting) {
+		if (this.varied.includes(setting)) this.vary(undefined, setting)
 	}
 
 	/**
@@ -124,17 +125,20 @@ export class Plan {
 		const {task} = this, earlier = this.#earlier.get(next.command)
 		if (next === task) return
 		this.#earlier.set(task.command, {link: this.link, varied: this.varied})
-		this.vary(undefined)
+		for (const setting of this.varied) this.stopVarying(setting)
 		if (next.command === 'tune' && this.isAtPeak) this.set(this.#settings.get('clients'), [])
 		const own = earlier?.link.fields.filter(field => next.fields.includes(field[0])) ?? new Link(next.start).fields
 		this.link = new Link([...this.link.withSetting('command', next.command).without(...task.fields, ...next.fields).fields, ...own])
-		this.varied = undefined
+		this.#setVaried([])
 		this.#stopTrying(next.candidates.filter(name => !this.candidates.includes(name)))
+		this.#changed()
 		if (!this.isComparison) return
-		const wanted = earlier ? earlier.varied : this.#swept()[0] ?? this.#firstVariable()
-		if (!wanted || !this.#settings.applies(this.link, wanted)) return
-		this.vary(wanted)
-		if (earlier) this.set(wanted, valuesOf(earlier.link, wanted))
+		const wanted = earlier?.varied ?? [this.#swept()[0] ?? this.#firstVariable()]
+		this.#setVaried([...wanted.filter(setting => setting && this.#settings.applies(this.link, setting)), ...this.#swept()])
+		for (const setting of this.varied) {
+			this.#sweep(setting)
+			if (earlier?.varied.includes(setting)) this.set(setting, valuesOf(earlier.link, setting))
+		}
 	}
 
 	/** The number of seeds, or NaN if they are not whole numbers and simple ranges. */
@@ -155,6 +159,22 @@ export class Plan {
 	get hasUsualSeeds() {
 		const seeds = this.#seeds
 		return this.isComparison && (seeds.join() === `1..${this.runs}` || seeds.every((seed, i) => seed === `${i + 1}`))
+	}
+
+	/** @param {(Setting | undefined)[]} settings in order of preference */
+	#setVaried(settings) {
+		this.varied = [...new Set(settings)].filter(setting => setting !== undefined).slice(0, maxVaried)
+		this.#displaced = new Map([...this.#displaced].filter(([setting]) => this.varied.includes(setting)))
+	}
+
+	/**
+	 * Gives a setting its suggested values, unless it already has several.
+	 * @param {Setting} setting
+	 */
+	#sweep(setting) {
+		if (this.#swept().includes(setting)) return
+		this.#displaced.set(setting, valuesOf(this.link, setting))
+		if (setting.sweep.length > 0) this.set(setting, [setting.sweep.join()])
 	}
 
 	/** @param {string[]} names */
