@@ -4,21 +4,23 @@ import {h} from '../lib/dom.js'
 
 /** @typedef {[syntax: string, meaning: string][]} Forms */
 
-/** @type {Forms} */
+/** @type {Forms} what the side panel shows, which includes every form that "Inspect a conflict" writes */
 export const basicNotation = [
 	['x=100;', 'initial value'],
 	['r1(x)', 'T1 reads x'],
-	['w1(x=5)', 'T1 writes 5 to x'],
-	['c1 a1', 'T1 commits, T1 aborts'],
+	['u1(x)', 'T1 reads x for update, in order to write it later'],
+	['w1(x)', 'T1 writes x'],
+	['w1(x=x+1)', 'T1 adds 1 to x'],
+	['b1 c1 a1', 'T1 begins, commits, aborts'],
 ]
 
 /** @type {Record<string, Forms>} */
 export const allNotation = {
 	'Schedules': [
 		...basicNotation,
-		['b1', 'T1 begins; otherwise it begins at its first operation'],
+		['b1', 'optional: without it, T1 begins at its first operation'],
+		['w1(x=5)', 'T1 writes 5 to x'],
 		['w1(x=y+5)', 'T1 writes x, using the value of y that it last saw'],
-		['u1(x)', 'T1 reads x for update'],
 		['r1[a..c]', 'T1 reads the items from a to c'],
 		['i1(x=5) d1(x)', 'T1 inserts x, T1 deletes x'],
 		['sp1(p) rb1(p)', 'T1 sets the savepoint p, T1 rolls back to it'],
@@ -40,6 +42,7 @@ export const allNotation = {
 	],
 	'Lock exercises': [
 		['S1(A) X1(A) unlock1(A)', 'T1 requests a shared or an exclusive lock, and releases it'],
+		['u1(A)', 'only in a lock exercise: an unlock after X1(A), or an update lock before it'],
 		['IS1(A) IX1(A) SIX1(A)', 'intention locks'],
 		['hierarchy: db(f1(a, b), f2);', 'a hierarchy; without lock requests, the locks that each access needs are derived'],
 	],
