@@ -129,7 +129,7 @@ func TestExerciseCodeDependsOnDefaultCosts(t *testing.T) {
 func TestRefusedLinks(t *testing.T) {
 	for link, want := range map[string]string{ // order: each is tried alone
 		"":           "link: no settings found",
-		"theta=high": `(Zipfian skew)”: "high" is not allowed`,
+		"theta=high": `(theta)”: "high" is not allowed`,
 		"view=schedule&schedule=r1(x)&protocol=2pl":       "pass its text to simulate schedule",
 		"view=labs&lab=two-transfers":                     "use simulate lab two-transfers",
 		"view=manual&protocol=2pl":                        `view "manual" is not allowed`,
@@ -147,7 +147,7 @@ func TestRefusedLinks(t *testing.T) {
 		"protocol=2pl&goal=cpus>1":                        `goal: "cpus>1" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=slider":     `fixed: "slider" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=slider=1":   `fixed: "slider" is not allowed`,
-		"protocol=2pl&goal=throughput>1&fixed=theta=high": `fixed: “Contention (Zipfian skew)”: "high" is not allowed`,
+		"protocol=2pl&goal=throughput>1&fixed=theta=high": `fixed: “Zipfian skew (theta)”: "high" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=theta,":     `fixed: "" is not allowed`,
 		"protocol=2pl&goal=throughput>1&free=slider":      `free: "slider" is not allowed`,
 		"protocol=2pl&fixed=theta":                        "fixed, free: allowed only in a link with a goal",

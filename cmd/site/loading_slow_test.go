@@ -126,7 +126,7 @@ func TestSliderFollowsSettingsWhileLoading(t *testing.T) {
 	p.Wait("document.querySelector('#setting-ops')")
 	enter(p, "#setting-ops", "7") // The site has no precomputed results for this.
 	enter(p, "#setting-theta", "0.3")
-	p.Wait(shows("[for=contention]", "Contention 0.3") + " && document.querySelector('#contention').value == '0.3'")
+	p.Wait(shows("[for=contention]", "Zipfian skew (theta): 0.3") + " && document.querySelector('#contention').value == '0.3'")
 	choose(p, "#setting-distribution", "uniform")
 	p.Wait("document.querySelector('#contention').value == '0'")
 }

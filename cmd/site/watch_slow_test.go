@@ -137,13 +137,13 @@ func TestWatchFirstView(t *testing.T) {
 	p.Wait("+document.querySelector('.clock b').textContent < 90")
 	p.Click("#play")
 	p.Drag("#contention", 0.7, 0)
-	p.Wait(shows(".answer", "At contention 0,") + " && location.hash.includes('digest=') && !document.querySelector('.stale')")
+	p.Wait(shows(".answer", "At theta 0,") + " && location.hash.includes('digest=') && !document.querySelector('.stale')")
 	for _, theta := range strings.Fields("0.1 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9 1 1.1 1.2 1.3") {
 		p.Press("ArrowRight")
-		p.Wait(shows(".answer", "At contention "+theta+",") + " && " + watchIsDone)
+		p.Wait(shows(".answer", "At theta "+theta+",") + " && " + watchIsDone)
 	}
 	p.Press("Home")
-	p.Wait(shows(".answer", "At contention 0,"))
+	p.Wait(shows(".answer", "At theta 0,"))
 
 	// Other protocols have to be simulated. Both choices count.
 	choose(p, ".run:nth-child(2) select", "mvto")
@@ -164,7 +164,7 @@ func TestWatchFirstView(t *testing.T) {
 	p.Wait(shows(".run", "Multiversion timestamp ordering") + " && !document.querySelector('.question')")
 
 	visit(p, "view=watch")
-	p.Wait(shows(".answer", "At contention 0.9,"))
+	p.Wait(shows(".answer", "At theta 0.9,"))
 	p.Click(".run:nth-child(3) footer button")
 	p.Wait(shows(".schedule", "aborted after a conflict with T2") + " && location.hash.includes('protocol=occ')")
 

@@ -170,7 +170,7 @@ func TestProblems(t *testing.T) {
 		{"clients=many", Problem{`“Clients”: "many" is not allowed`, "clients", nil}},
 		{"nodes=0", Problem{`“Nodes”: "0" is not allowed`, "machines", nil}},
 		{"replicas=5", Problem{"“Replicas per shard”: 5 exceeds the number of nodes: want at most 3, or raise “Nodes”", "replicas", []string{"machines"}}},
-		{"distribution=uniform&theta=1", Problem{"“Contention (Zipfian skew)”: 1 has no effect with “Key distribution: Uniform”", "theta", []string{"distribution"}}},
+		{"distribution=uniform&theta=1", Problem{"“Zipfian skew (theta)”: 1 has no effect with “Key distribution: Uniform”", "theta", []string{"distribution"}}},
 		{"param=colour=red", Problem{`“Protocol parameters”: "colour" is unknown`, "param", nil}},
 		{"colour=red", Problem{`unknown field "colour"`, "colour", nil}},
 		{"keys=5", Problem{"workload ycsb", "keys", nil}},

@@ -11,7 +11,7 @@ import (
 	"interleave/internal/render/label"
 )
 
-// SettingLabel returns the readable name of a setting, such as "Contention (Zipfian skew)" for theta. It also knows the
+// SettingLabel returns the readable name of a setting, such as "Zipfian skew (theta)" for theta. It also knows the
 // other fields of a link that a form shows. Any other name, such as that of a parameter, is returned unchanged.
 func SettingLabel(name string) string { return cmp.Or(settingtable.LabelsOf(name).Label, name) }
 

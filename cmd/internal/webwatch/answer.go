@@ -75,7 +75,7 @@ func lostUpdates(results []*result.Result) []ranktext.Sentence {
 func ranking(runs []spec.Run, conclusions []*rank.Conclusion) []ranktext.Sentence {
 	var wording ranktext.Wording
 	if theta, ok := commonSkew(runs); ok {
-		wording.Context = "at contention " + theta
+		wording.Context = "at theta " + theta
 	}
 	if slices.ContainsFunc(conclusions, (*rank.Conclusion).Contested) {
 		return []ranktext.Sentence{append(wording.Overall(conclusions...), ranktext.Phrase{Text: "."})}

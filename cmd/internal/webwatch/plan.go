@@ -102,9 +102,9 @@ func hasSkew(o *opened) bool {
 }
 
 func contentionOf(o *opened) Contention {
-	c := Contention{Label: "Contention", Adjustable: !o.isPoint && hasSkew(o)}
+	c := Contention{Label: webtext.SettingLabel("theta"), Adjustable: !o.isPoint && hasSkew(o)}
 	if theta, ok := commonSkew(o.runs); ok {
-		c.Label += " " + theta
+		c.Label += ": " + theta
 		c.Theta, _ = strconv.ParseFloat(theta, 64) // The spec has parsed it.
 	}
 	return c
@@ -126,7 +126,7 @@ func chartOf(o *opened) Anchor {
 		return Anchor{weblink.Format(append(sweep, o.settings()...)), "Chart the whole sweep"}
 	case hasSkew(o):
 		levels := append(skewed("0,0.3,0.6,0.9,1.2"), weblink.Field{Name: "seed", Value: "1..3"})
-		return Anchor{weblink.Format(append(sweep, o.settings(levels...)...)), "Chart all levels of contention"}
+		return Anchor{weblink.Format(append(sweep, o.settings(levels...)...)), "Chart all values of theta"}
 	default:
 		return Anchor{}
 	}

@@ -67,7 +67,7 @@ func TestDefaultComparison(t *testing.T) {
 	t.Parallel()
 	c := mustCompare(t, weblink.DefaultWatch)
 	resultsOf(t, c)
-	const want = "At contention 0.9, timestamp ordering has the highest throughput, but two-phase locking has the lowest abort rate, p99 latency and starved share."
+	const want = "At theta 0.9, timestamp ordering has the highest throughput, but two-phase locking has the lowest abort rate, p99 latency and starved share."
 	if got := answerText(c); got != want {
 		t.Errorf("the answer is %q, want %q", got, want)
 	}

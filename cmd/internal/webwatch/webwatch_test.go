@@ -101,18 +101,18 @@ func TestPlan(t *testing.T) {
 		NeedsChart, Slider, Switch bool
 		Label, Chart               string
 	}
-	const levels = "Chart all levels of contention"
+	const levels = "Chart all values of theta"
 	for link, want := range map[string]controls{ // order: each is tried alone
-		small:                                  {false, true, true, "Contention 0.9", levels},
-		"protocol=2pl&distribution=uniform":    {false, true, true, "Contention 0", levels},
-		"protocol=2pl":                         {false, true, true, "Contention", levels},
-		"protocol=2pl&workload=tpcc":           {false, false, true, "Contention", ""},
-		small + "&clients=4,8":                 {true, true, true, "Contention 0.9", levels},
-		small + "&clients=4,8&point=1":         {false, false, false, "Contention 0.9", "Chart the whole sweep"},
+		small:                                  {false, true, true, "Zipfian skew (theta): 0.9", levels},
+		"protocol=2pl&distribution=uniform":    {false, true, true, "Zipfian skew (theta): 0", levels},
+		"protocol=2pl":                         {false, true, true, "Zipfian skew (theta)", levels},
+		"protocol=2pl&workload=tpcc":           {false, false, true, "Zipfian skew (theta)", ""},
+		small + "&clients=4,8":                 {true, true, true, "Zipfian skew (theta): 0.9", levels},
+		small + "&clients=4,8&point=1":         {false, false, false, "Zipfian skew (theta): 0.9", "Chart the whole sweep"},
 		small + "&seed=1..30":                  {NeedsChart: true},
-		small + "&goal=starved<1&free=mpl":     {false, false, false, "Contention 0.9", levels},
-		small + "&goal=starved<1&fixed=theta":  {false, false, true, "Contention 0.9", levels},
-		small + "&goal=starved<1&clients=8,16": {false, true, true, "Contention 0.9", levels},
+		small + "&goal=starved<1&free=mpl":     {false, false, false, "Zipfian skew (theta): 0.9", levels},
+		small + "&goal=starved<1&fixed=theta":  {false, false, true, "Zipfian skew (theta): 0.9", levels},
+		small + "&goal=starved<1&clients=8,16": {false, true, true, "Zipfian skew (theta): 0.9", levels},
 	} {
 		p := mustPlan(t, link)
 		got := controls{p.NeedsChart, p.Contention.Adjustable, p.Protocols != nil, p.Contention.Label, p.Chart.Text}

@@ -15,7 +15,7 @@ export function slider({theta, label, adjustable}, onInput) {
 	return [
 		h('label', {for: 'contention'},
 			h('b', {}, label),
-			h('small', {}, h('span', {class: 'long'}, 'How much clients favour a few hot keys ('), 'Zipfian skew', h('span', {class: 'long'}, ')')),
+			h('small', {}, h('span', {class: 'long'}, 'How much clients favour a few hot keys')),
 		),
 		h('div', {class: 'slider'},
 			h('input', {id: 'contention', type: 'range', min: 0, max: maxTheta, step: 0.1, value: theta, disabled: !adjustable, style, oninput}),

@@ -87,9 +87,10 @@ export class ComparisonState {
 
 	/** @returns {Contention} */
 	get contention() {
+		const name = 'Zipfian skew (theta)'
 		const {contention} = this.plan, theta = this.current ? undefined : skewOf(this.base)
-		if (theta !== undefined) return {theta: Number(theta), label: `Contention ${theta}`, adjustable: this.isBlank || contention.adjustable}
-		return this.isBlank ? {theta: 0, label: 'Contention', adjustable: true} : contention
+		if (theta !== undefined) return {theta: Number(theta), label: `${name}: ${theta}`, adjustable: this.isBlank || contention.adjustable}
+		return this.isBlank ? {theta: 0, label: name, adjustable: true} : contention
 	}
 
 	/** Shows the default comparison, and leaves the address as it is. */
