@@ -105,6 +105,15 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
+func TestFinalRatesSpanMoreThanAMoment(t *testing.T) {
+	for seed := range uint64(5) {
+		b := queue{rate: 1000, capacity: phases(2000, 0, 0)}.judge(seed, 6.004).Backlog
+		if b.Verdict != result.StillDegraded || math.Abs(b.ArrivalRate-1000) > 150 {
+			t.Errorf("seed %d: %+v", seed, b)
+		}
+	}
+}
+
 func TestARecoveryMustLast(t *testing.T) {
 	relapse := func(at float64, _ int) float64 {
 		if at > 12 {

@@ -57,6 +57,9 @@ func (r *Recorder) trend(a *result.Availability, base totals, since, end time.Du
 	case significant(-shortfall, final):
 		return ending{state: catchingUp, final: final}
 	case !significant(shortfall, final), unavailable(a, final, end), final.elapsed < min(aftermath, base.elapsed):
+		if final.elapsed < aftermath { // a moment says nothing about the rates that are reported
+			final = r.at(end).since(r.at(max(0, end-aftermath)))
+		}
 		return ending{state: worse, final: final, faultLasts: a.FaultLasts(end)}
 	default:
 		return ending{state: fallingBehind, final: final, faultLasts: a.FaultLasts(end) && !thrashes(base, final)}

@@ -17,6 +17,8 @@ func (r *Recorder) openLoop(a *result.Availability, o Observations) ending {
 	base := before.since(r.samples[from])
 	short := base.arrived < minRequests || r.samples[from].served == 0
 	switch {
+	case short && before.served > 0 && inOutage(a, r.now.elapsed): // any baseline is better than an outage
+		from, base = 0, before
 	case short && significant(final.backlog(), final) && r.at(r.now.elapsed/2).served > 0:
 		a.Backlog = r.describe(totals{}, final)
 		return ending{state: alwaysBehind}
