@@ -111,7 +111,7 @@ var runMetrics = []Definition{
 	define(metric.Makespan, metric.Time, lower, "time until a finite workload, such as one with --per-client, has finished; undefined after a warm-up or if the run ends earlier",
 		ofRun(func(r *Result) int64 { return r.WindowNS }).onlyIf(coversWorkload)).notInCSV(),
 	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofOutcome(outcome.NotSteady|outcome.FallsBehind)),
-	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, or the run stalled, collapsed or ended over its capacity, else 0", ofOutcome(outcome.FallsBehind).onlyIf(hasStarvation)),
+	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, even in a run too short to tell, or the run stalled, collapsed or ended over its capacity, else 0", ofOutcome(outcome.FallsBehind).onlyIf(hasStarvation)),
 	define("overloaded", metric.Count, lower, "1 if most requests, or most of a class that is not starved, exceed the starvation threshold, or a run with faults ended over its capacity, else 0", ofOutcome(outcome.Overloaded).onlyIf(hasStarvation)),
 	define("warmup_ns", metric.Time, neither, "length of the warm-up, including any automatic extension", ofRun(func(r *Result) int64 { return r.WarmupNS }).onlyIf(hasStarvation)),
 	define("virtual_ns", metric.Time, neither, "total virtual time: initial leader election, warm-up and window", ofRun(func(r *Result) int64 { return r.VirtualNS })).notInCSV(),

@@ -103,6 +103,20 @@ func (r *Result) LateClasses() (late []*Class) {
 	return late
 }
 
+// hiddenBy returns the symptoms under which the unfinished requests of a class make its latency m meaningless. A run that
+// only ended too soon may yet serve them all, so they then count only if they are late, and enough to fill the tail of m.
+func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
+	const endedTooSoon = outcome.TooShort | outcome.NoRecovery
+	_, stuck := k.LateRequests()
+	if m.Name == metric.Latency("max").Name {
+		tail = 0
+	}
+	if float64(stuck) > tail*float64(k.Requests()) {
+		return outcome.FallsBehind | endedTooSoon
+	}
+	return outcome.FallsBehind &^ endedTooSoon
+}
+
 // Hides returns the symptom that makes a metric look better than the run is, or 0. The run then meets no upper bound on it.
 // Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up. It is part of the
 // simulator's implementation.
@@ -116,7 +130,7 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 			return outcome.FailedRequests
 		}
 		if k.Name == metric.All || k.hasLateUnfinished() { // A class with priority can keep up while another does not.
-			return (r.Outcome() & outcome.FallsBehind &^ outcome.TooShort).Cause()
+			return (r.Outcome() & k.hiddenBy(m, tail)).Cause()
 		}
 	}
 	if !m.CountsStarved() || k == nil || r.StarvationRule() != RuleOvertaken {

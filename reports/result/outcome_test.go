@@ -29,6 +29,29 @@ func TestFailedRequestsHideLatencies(t *testing.T) {
 	}
 }
 
+func TestStuckRequestsHideLatencies(t *testing.T) {
+	for _, c := range []struct {
+		verdict Recovery
+		stuck   uint64 // of 1,000 requests
+		hidden  string
+	}{
+		{Recovered, 600, ""},
+		{StillDegraded, 0, ""},
+		{StillDegraded, 1, "max"},
+		{Draining, 10, "p99.9 max"},
+		{Draining, 11, "p99 p99.9 max"},
+		{StillDegraded, 600, "mean p50 p99 p99.9 max"},
+	} {
+		r := &Result{Verdict: VerdictOK, Committed: 1000 - c.stuck, Unfinished: c.stuck}
+		r.Starvation = &Starvation{Rule: RuleOvertaken, Late: c.stuck, LateUnfinished: c.stuck}
+		r.SetAvailability(&Availability{Faults: []Fault{{}}, Verdict: c.verdict})
+		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.Hides(metric.Latency(name)) == 0 })
+		if strings.Join(hidden, " ") != c.hidden {
+			t.Errorf("%s with %d stuck requests hides %v, want %q", c.verdict, c.stuck, hidden, c.hidden)
+		}
+	}
+}
+
 func TestFlagsFollowTheRecovery(t *testing.T) {
 	for verdict, want := range map[Recovery]string{
 		Recovered: "ok false false", Draining: "not-recovered false false", Collapsed: "collapsed true false", Overloaded: "overloaded true true",

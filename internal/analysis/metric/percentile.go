@@ -1,6 +1,7 @@
 package metric
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -90,6 +91,6 @@ func (m Metric) Tail() (share float64, isLatency bool) {
 		return outcome.MaxFailed, true
 	default:
 		p, ok := ParsePercentile(m.Name)
-		return (100 - p) / 100, ok
+		return math.Round((100-p)*1e9) / 1e11, ok // 100 - 99.9 is slightly below 0.1
 	}
 }

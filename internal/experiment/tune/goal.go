@@ -125,11 +125,12 @@ func (g *goal) references() (n int) {
 	return n
 }
 
-// hidden returns the symptoms by which r misses the upper bounds of the constraints, whatever its values.
+// hidden returns the symptoms by which r misses the upper bounds of the constraints, whatever its values. A run that is
+// too short is lengthened instead.
 func (g *goal) hidden(r *reports.Result) (by outcome.Outcome) {
 	for _, c := range g.constraints[:g.given] {
 		if c.Sign < 0 {
-			by |= r.Hides(g.metrics[c.Metric])
+			by |= r.Hides(g.metrics[c.Metric]) &^ outcome.TooShort
 		}
 	}
 	return by

@@ -95,6 +95,9 @@ func Hidden(m metric.Metric, runs ...*result.Result) string {
 		case by.Has(outcome.FailedRequests):
 			share, _ := r.Measure(m.Class, metric.Failed)
 			return units.Share(share) + " of the requests failed"
+		case by.Has(outcome.TooShort | outcome.NoRecovery):
+			_, stuck := r.MeasuredClass(m.Class).LateRequests()
+			return by.Kind() + ", with " + units.Quantity(stuck, "late request", "late requests") + " unfinished"
 		case by != 0:
 			return by.Kind()
 		}
