@@ -183,6 +183,7 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 	sql := "run --protocol postgres --replication none --clients 16 --duration 3s --schema " +
 		saved(t, "schema.sql", "create table seat (id int primary key, sold int); insert into seat values (1, 0);") + " --sql "
 	const impatient = "begin;\nset local lock_timeout = '10ms';\nupdate seat set sold = sold + 1 where id = 1;\n\\sleep 20 ms\ncommit;\n"
+	const cutOff = "run --protocol 2pl --distribution uniform --fault partition:clients/nodes@1s --duration 4s "
 	for _, c := range []struct{ line, words, met, missed string }{
 		{"run --protocol 2pl,occ --distribution uniform --clients 4 --fault crash:n1@5s --requests 300", "use --duration 10s without --requests", "failed = 0", "outages < 1"},
 		{sql + saved(t, "impatient.sql", impatient), "errors ended 96% of the requests", "failed > 95%", "p99 < 50ms"},
@@ -190,6 +191,9 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 		{skewed + "--protocol occ --max-attempts 3", "gave up", "p50 < 1s", "p99 < 1s"},
 		{skewed + "--protocol 2pl-woundwait --classes hi:1:ops=10;lo:1:ops=10 --priority hi=1 --clients 300", "class lo, 73% late", "hi.starved < 0.1%", "starved_worst < 0.1%"},
 		{skewed + "--protocol 2pl-nowait --theta 0.99 --fresh-keys", "retries escape the contended keys", "failed = 0", "abort_ratio < 50%"},
+		{cutOff + "--rate 100", "a fault is still in effect", "failed = 0", "p99 < 50ms"},
+		{cutOff + "--rate 20", "a fault is still in effect", "unstable < 1", "p99 < 50ms"},
+		{skewed + "--protocol 2pl-waitdie --clients 200 --mpl 8 --admission-order lifo --duration 2s", "too short", "p50 < 1h", "p99 < 1h"},
 	} {
 		o := simulatedOutputs(t, strings.Fields(c.line)...)
 		for name, text := range o.texts {
@@ -202,6 +206,26 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 		}
 	}
 	wantOutput(t, "run --max-attempts 3 --require missed<1%", exitBadInput, "the metric failed")
+}
+
+func TestCaptionsHaveNoFindingsOfTheirOwn(t *testing.T) {
+	o := simulatedOutputs(t, strings.Fields(skewed+"--protocol occ --classes s:999:ops=2;l:1:ops=200 --duration 3s")...)
+	for name, text := range o.texts {
+		if !strings.Contains(text, "no commits: ") || strings.Contains(text, "too short: ") {
+			t.Errorf("want only the class without commits in the %s: %.1500s", name, text)
+		}
+	}
+}
+
+func TestLossesDecideARankingByLosses(t *testing.T) {
+	wantOutput(t, skewed+"--protocol occ,to --max-attempts 2 --requests 1000 --seed 1..2 --metric failed", 0, " best")
+}
+
+func TestStarvedClassesOmitNoProtocol(t *testing.T) {
+	got := stdoutOf(t, strings.Fields(skewed+"--protocol occ,2pl-nowait --classes s:99:ops=2;l:1:ops=40 --max-attempts 5 --duration 3s")...)
+	if !regexp.MustCompile(`worst first:\n  occ +l \d+%.*\n  2pl-nowait +l \d+%`).MatchString(got) {
+		t.Error(got)
+	}
 }
 
 // Release 0.9 found a load at which most requests may be given up. Its search lacks the runs that today's rules ask for.

@@ -75,6 +75,8 @@ type Caveat struct {
 	RivalValue float64 `json:"rival_value,omitempty"` // the same value for the rival
 	Clients    int     `json:"clients,omitempty"`     // the number of clients, if that matters
 	Seeds      int     `json:"seeds,omitempty"`       // the number of seeds, if that matters
+	// Affected is the number of those seeds that show an instability or an overload, if the others do not.
+	Affected int `json:"affected,omitempty"`
 	// Critical is true if the caveat invalidates this comparison, although its kind does not always do so.
 	Critical bool `json:"critical,omitempty"`
 	// ThresholdNS is the time after which a request is late, if that matters and the requests have a common one.

@@ -214,6 +214,25 @@ func TestState(t *testing.T) {
 	want(t, "", Of(overSeeds(noted(note.WindowTooShort), unchanged, unchanged)))
 }
 
+func TestASymptomCountsItsSeeds(t *testing.T) {
+	late := func(n uint64) option {
+		return func(r *result.Result) {
+			r.Committed, r.Late = 1000, new(float64(n)/1000)
+			r.Starvation = &result.Starvation{Rule: result.RuleOvertaken, Late: n, OverThreshold: n}
+		}
+	}
+	if got := Of(overSeeds(late(100), late(600), late(200))); len(got) != 1 || got[0].Affected != 1 || got[0].Seeds != 3 || got[0].Value != 0.6 {
+		t.Errorf("one overloaded seed: %+v", got)
+	}
+	if got := Of(overSeeds(late(600), late(600))); len(got) != 1 || got[0].Affected != 0 {
+		t.Errorf("two overloaded seeds: %+v", got)
+	}
+	unstable := func(r *result.Result) { r.Unstable = true }
+	if got := Of(overSeeds(unchanged, unstable)); len(got) != 1 || got[0].Kind != Unstable || got[0].Affected != 1 {
+		t.Errorf("one unstable seed: %+v", got)
+	}
+}
+
 func TestPeaks(t *testing.T) {
 	of := func(p result.Peak) List { return Of(closed(func(r *result.Result) { r.Peak = &p })) }
 	want(t, "", of(result.Peak{Shape: result.PeakBounded, SubjectTo: "throughput > 99 and long.p99 > 1s"}))

@@ -25,7 +25,7 @@ type Side struct {
 // Of returns the caveats that a side has whatever it is compared with.
 func Of(s Side) List {
 	state := steady.Of(s.Runs...)
-	all := slices.Concat(s.clientLimit(), ofSteadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak())
+	all := slices.Concat(s.clientLimit(), s.steadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak())
 	for i := range all {
 		all[i].Side = s.Name
 	}
@@ -64,9 +64,21 @@ func OfState(s steady.State) Kind {
 	}[(s.Outcome & (steady.Steadiness | outcome.FailedCheck)).Cause()]
 }
 
-// ofSteadiness returns the caveat of that kind.
-func ofSteadiness(state steady.State) List {
+// showing returns the runs that have a symptom. If some do not, it records their numbers in c.
+func (s Side) showing(symptom outcome.Outcome, c *Caveat) []*result.Result {
+	runs := slices.DeleteFunc(slices.Clone(s.Runs), func(r *result.Result) bool { return !r.Outcome().Has(symptom) })
+	if len(runs) < len(s.Runs) {
+		c.Affected, c.Seeds = len(runs), len(s.Runs)
+	}
+	return runs
+}
+
+// steadiness returns the caveat of the kind that OfState gives.
+func (s Side) steadiness(state steady.State) List {
 	c := Caveat{Kind: OfState(state)}
+	if c.Kind == Unstable {
+		s.showing(outcome.Unstable, &c)
+	}
 	switch {
 	case c.Kind == "":
 		return nil
@@ -88,14 +100,15 @@ func (s Side) overload(state steady.State) List {
 	if symptom == 0 || state.Has(outcome.FallsBehind&^outcome.TooShort) {
 		return nil
 	}
-	r, c := s.Runs[slices.IndexFunc(s.Runs, func(r *result.Result) bool { return r.Outcome().Has(symptom) })], Caveat{Kind: Overloaded}
+	c := Caveat{Kind: Overloaded}
+	runs := s.showing(symptom, &c)
 	if symptom == outcome.LateClass {
-		c.Group = r.LateClasses()[0].Name
+		c.Group = runs[0].LateClasses()[0].Name
 	}
-	for _, r := range s.Runs {
-		c.Value += result.LateMetric.Value(r, cmp.Or(c.Group, metric.All)) / float64(len(s.Runs))
+	for _, r := range runs {
+		c.Value += result.LateMetric.Value(r, cmp.Or(c.Group, metric.All)) / float64(len(runs))
 	}
-	if t := groupIn(r, c.Group).Starvation.Threshold; t != nil {
+	if t := groupIn(runs[0], c.Group).Starvation.Threshold; t != nil {
 		c.ThresholdNS = t.AfterNS
 	}
 	return List{c}

@@ -212,7 +212,8 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 		add := func(kind Kind, x, y share) {
 			all = append(all, Caveat{Kind: kind, Group: class, Value: x.value(), RivalValue: y.value(), Detail: s.mainReason(class)})
 		}
-		if x, y := s.share(class, uncounted), rival.share(class, uncounted); x.exceeds(y, runset.MaxExtraLoss) {
+		// A loss is no advantage in the metric that counts it.
+		if x, y := s.share(class, uncounted), rival.share(class, uncounted); x.exceeds(y, runset.MaxExtraLoss) && m.Name != metric.Failed {
 			add(GivenUp, x, y)
 		}
 		if x, y := s.share(class, rolledBack), rival.share(class, rolledBack); x.exceeds(y, runset.MaxExtraLoss) && !sameCommits {

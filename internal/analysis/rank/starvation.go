@@ -100,7 +100,7 @@ func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration)
 	return worst, in
 }
 
-// Unremarkable reports whether a caveat already states a victim, or its share is negligible and not what is ranked.
+// Unremarkable reports whether a caveat already states a victim, or it is Negligible.
 func (v Victim) Unremarkable() bool {
 	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
 		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && Negligible(metric.Share, c.Value, v.Share)
@@ -108,5 +108,10 @@ func (v Victim) Unremarkable() bool {
 			return true
 		}
 	}
+	return v.Negligible()
+}
+
+// Negligible reports whether a victim's share is too small to matter, and not what is ranked.
+func (v Victim) Negligible() bool {
 	return v.Share <= NegligibleShare && !v.Unbounded && !v.Variant.By.Metric().CountsStarved()
 }

@@ -16,6 +16,9 @@ import (
 func describe(c caveat.Caveat, wording message.Renderer) string {
 	side, rival, m := prose.Quoted(c.Side)+enclosed(" (", c.Scope, ")"), prose.Quoted(c.Rival), metricOf(c)
 	clients := units.Plural(c.Clients, "client")
+	if c.Affected > 0 {
+		side = onSeeds(c.Affected, c.Seeds) + side
+	}
 	switch c.Kind {
 	case caveat.ClientLimit:
 		text := "under " + side + ", arrivals" + enclosed(" in ", group(c), "") + " wait for a free client (" + units.Share(c.Value) +

@@ -2,6 +2,7 @@ package caveattext
 
 import (
 	"fmt"
+	"math"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/runset"
@@ -10,10 +11,12 @@ import (
 	"interleave/reports/result"
 )
 
+func onSeeds(some, all int) string { return fmt.Sprintf("on %d of %d seeds, ", some, all) }
+
 // unrecovered says how a side ended after its faults.
 func unrecovered(c caveat.Caveat, side string) string {
 	if c.Seeds > 1 {
-		side = fmt.Sprintf("on %.0f of %d seeds, %s", c.Value*float64(c.Seeds), c.Seeds, side)
+		side = onSeeds(int(math.Round(c.Value*float64(c.Seeds))), c.Seeds) + side
 	}
 	text := side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
 	if c.Kind == caveat.Collapsed {

@@ -77,7 +77,7 @@ func (w Writer) Of(c *rank.Comparison, more ...caveat.Caveat) List {
 }
 
 func caveatsOf(c *rank.Comparison) caveat.List {
-	return ranktext.CaveatsOf(c.Applicable().Conclusion()).Distinct()
+	return ranktext.CaveatsOf(c.Applicable().Conclusion())
 }
 
 // ofRanked is OfRuns with the severities that the notes have in a ranking.
@@ -129,7 +129,7 @@ func (w Writer) OfRuns(set *runset.Set, caveats caveat.List) List {
 
 // OfCaveats returns a finding for each kind of caveat. The report of a search stores no more than these.
 func (w Writer) OfCaveats(caveats caveat.List) (all List) {
-	for _, same := range caveats.ByKind() {
+	for _, same := range caveats.Distinct().ByKind() {
 		c, advice := same[0], ""
 		switch {
 		case c.Advice == note.Changes{}:
