@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
+	"interleave/internal/base/semver"
 	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
@@ -109,6 +110,10 @@ var changes = []change{
 // RankedByMix reports whether r is from the release in which the mix of dedicated clients could keep a protocol from
 // winning in the metric of one class. Its stored searches chose their runs by that rule, so its results keep it.
 func RankedByMix(r *result.Result) bool { return strings.HasPrefix(r.Version, "0.8.") }
+
+// UsedFormerPeakRule reports whether r is from a release whose search for the peak did not predict the capacity of a
+// resource. Only that search gives the same loads again.
+func UsedFormerPeakRule(r *result.Result) bool { return semver.Compare(r.Version, "0.10.0") < 0 }
 
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
 func field[T any](of func(*result.Result) *T) func(stored, repeated *result.Result) {

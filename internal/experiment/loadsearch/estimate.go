@@ -27,11 +27,15 @@ type estimate struct {
 	undecided   bool // the load is excluded only because its runs are too short to show that it is stable
 	saturated   bool // a resource is saturated
 	backingOff  bool // most clients wait to retry
+	// utilization is that of the busiest resource, or 0 if the search is not to use it.
+	utilization float64
 	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
 	pressure float64
 }
 
 func (e estimate) eligible() bool { return e.excluded == "" }
+
+func (e estimate) commitsPerRun() uint64 { return e.commits / uint64(e.seeds) }
 
 // credited returns the throughput with which the load competes for the peak. A truncated one must lead by more than its
 // likely bias.
@@ -55,6 +59,7 @@ func estimateOf(p *point, condition metric.Conjunction) estimate {
 	e.saturated = resource != ""
 	e.truncated = slices.ContainsFunc(p.results, func(r *result.Result) bool { return steady.Of(r).Has(outcome.ShortWindow) })
 	e.backingOff = meanOf(p.results, func(r *result.Result) float64 { return r.Breakdown.Share(wire.PartBackoff) }) > backoffShare
+	e.utilization = meanOf(p.results, runset.HighestUtilization)
 	e.pressure = meanOf(p.results, func(r *result.Result) float64 { return max(runset.HighestUtilization(r), runset.ConflictShare(r)) })
 	switch state := steady.Under(condition, p.results...); {
 	case state.Failure != nil:

@@ -41,7 +41,8 @@ type estimates []estimate
 
 // peakRule chooses the measurements of a search for the peak. It takes the first of these steps that applies:
 //
-//  1. Double the load, until throughput stays level, falls or has passed its knee, or the load is no longer eligible.
+//  1. Raise the load, until throughput stays level, falls, has passed its knee or has reached the capacity of a resource,
+//     or the load is no longer eligible. The load doubles, except near that capacity.
 //  2. Add seeds to the loads that may be the best, until their throughput is precise.
 //  3. Bisect the gap below the smallest load that is within tolerance of the best.
 //  4. Bisect a gap beside the best load if it can hide a higher throughput.
@@ -50,8 +51,8 @@ type estimates []estimate
 // Every step is considered again after each measurement, so more seeds can undo a decision that noise has caused.
 // The rule assumes that the curve has one maximum, and that it is concave below it.
 //
-// The first load is unit, which is normally one client in each zone. The last is the highest doubling within MaxLoad,
-// or 65,536 clients in one zone; a curve that still rises there has no peak. A load is eligible only if it meets the
+// The first load is unit, which is normally one client in each zone. The last is the first above half of MaxLoad,
+// such as 65,536 clients in one zone; a curve that still rises there has no peak. A load is eligible only if it meets the
 // condition by a margin of one standard deviation, because half of the reported runs would miss a bound that only the
 // mean meets. The search's own runs are short. The reported runs have an automatic window of at least
 // peakload.Requests, or a third of that each if their seeds are pooled.
@@ -66,7 +67,7 @@ func (r peakRule) next(all estimates) []probe {
 	if all.rises() && all.outOfReach() {
 		return nil
 	} else if all.rises() {
-		return []probe{{2 * all[len(all)-1].load, 1}}
+		return []probe{{r.above(all[len(all)-1].load, all.step()), 1}}
 	}
 	best := all.best()
 	if best < 0 {
@@ -117,6 +118,15 @@ func (peakRule) outcome(all estimates) (chosen int, shape result.PeakShape) {
 	}
 }
 
+// above returns a round load of at least factor times the given one, and at most twice that one.
+func (r peakRule) above(load int, factor float64) int {
+	multiple := r.unit
+	for 100*multiple <= load {
+		multiple *= 10
+	}
+	return min(int(math.Ceil(factor*float64(load)/float64(multiple)))*multiple, 2*load)
+}
+
 // between returns a round load near the geometric mean of two, or 0 if no load is between them.
 func (r peakRule) between(low, high int) int {
 	mean := math.Sqrt(float64(low) * float64(high))
@@ -147,14 +157,25 @@ func (all estimates) endurance(chosen int) []probe {
 	return []probe{{e.load, e.seeds + minSeeds}}
 }
 
-// below returns the throughput of the last load that is at most 1/factor of the highest, or 0.
+// below returns the throughput at 1/factor of the highest load, or 0 if that is below all loads.
 func (all estimates) below(factor int) float64 {
-	for _, e := range slices.Backward(all) {
-		if e.load*factor <= all[len(all)-1].load {
-			return e.throughput
-		}
+	return all.interpolate(factor, func(e estimate) float64 { return e.throughput })
+}
+
+// interpolate is like below, for any value of a load.
+func (all estimates) interpolate(factor int, value func(estimate) float64) float64 {
+	load := float64(all[len(all)-1].load) / float64(factor)
+	i := slices.IndexFunc(all, func(e estimate) bool { return float64(e.load) >= load })
+	switch {
+	case float64(all[i].load) == load:
+		return value(all[i])
+	case i == 0:
+		return 0
+	default:
+		low, high := all[i-1], all[i]
+		share := (load - float64(low.load)) / float64(high.load-low.load)
+		return float64((1-share)*value(low)) + float64(share*value(high))
 	}
-	return 0
 }
 
 // rises reports whether a load above the highest may give an eligible higher throughput.
@@ -167,7 +188,7 @@ func (all estimates) rises() bool {
 		}
 	}
 	switch {
-	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1):
+	case !top.sustained(), !top.eligible() && all.best() >= 0, all.declines(highest, len(all)-1), all.atCapacity():
 		return false
 	case top.backingOff:
 		// Backoff acts as admission control, so the curve can creep upwards for many doublings. Each of them costs
@@ -177,7 +198,7 @@ func (all estimates) rises() bool {
 		return top.credited() > (1+minGain)*all.below(2)
 	default:
 		// While runs are short, one more doubling after the curve has levelled off tells a plateau from thrashing.
-		short := top.commits < uint64(top.seeds)*shortRun
+		short := top.commitsPerRun() < shortRun
 		return (short || top.throughput+top.excessError() > (1+minGain)*all.below(2)) && top.throughput > (1+minGain)*all.below(4)
 	}
 }
@@ -197,10 +218,10 @@ func (all estimates) declines(from, to int) bool {
 }
 
 // levelAbove reports whether the curve is known to be level or falling above the load with the index i, up to at least
-// one and a half times that load. A condition that fails only there does not bound the peak.
+// one and a half times that load or to the capacity. A condition that fails only there does not bound the peak.
 func (all estimates) levelAbove(i int) bool {
 	top := len(all) - 1
-	known := 2*all[top].load >= 3*all[i].load || all.declines(i, top)
+	known := 2*all[top].load >= 3*all[i].load || all.declines(i, top) || all.atCapacity()
 	return known && !slices.ContainsFunc(all[i+1:], func(e estimate) bool {
 		return e.sustained() && e.throughput-e.stdErr > (1+minGain)*all[i].throughput
 	})
@@ -262,7 +283,7 @@ func (all estimates) near(low, high int) bool {
 
 // mayHidePeak reports whether the gap above the load with the index i can hold a throughput that is noticeably higher
 // than the best. A concave curve stays below the line through two earlier points. Those are some way apart, so that
-// noise does not determine the slope.
+// noise does not determine the slope. The curve also stays below the capacity.
 func (all estimates) mayHidePeak(i, best int) bool {
 	if i < 0 || i+1 >= len(all) || all[i+1].eligible() && all.near(i, i+1) && !all.declines(i, i+1) {
 		return false
@@ -274,5 +295,6 @@ func (all estimates) mayHidePeak(i, best int) bool {
 		}
 	}
 	slope := (from.throughput - origin.throughput - origin.stdErr) / float64(from.load-origin.load)
-	return from.throughput+float64(slope*float64(all[i+1].load-from.load)) > (1+minGain)*all[best].throughput
+	line := from.throughput + float64(slope*float64(all[i+1].load-from.load))
+	return min(line, max(from.capacity(), all[i+1].capacity())) > (1+minGain)*all[best].throughput
 }

@@ -30,7 +30,7 @@ func curveOf(text string) (all estimates) {
 			panic(err)
 		}
 		targets := map[string]any{
-			"error": &e.stdErr, "seeds": &e.seeds, "commits": &e.commits, "pressure": &e.pressure, "out": &e.excluded,
+			"error": &e.stdErr, "seeds": &e.seeds, "commits": &e.commits, "pressure": &e.pressure, "busy": &e.utilization, "out": &e.excluded,
 			"saturated": &e.saturated, "truncated": &e.truncated, "backoff": &e.backingOff, "undecided": &e.undecided, "borderline": &e.borderline,
 		}
 		for _, field := range fields[1:] {
