@@ -64,6 +64,7 @@ var benchmarks = []benchmark{
 	{name: "regions-sweep", flags: "--protocol spanner,percolator,cockroach,foundationdb --network five-regions --machines 5 " +
 		"--distribution zipfian --theta 0..0.9:0.3 --seed 1..3", long: true, repeated: true},
 	{name: "load-sweep", flags: "--protocol 2pl,to,occ --distribution uniform --clients 24,100,400,1600", long: true, repeated: true},
+	{name: "default-peaks", flags: "--clients peak", long: true, repeated: true},
 	{name: "peaks", flags: "--protocol 2pl,to,occ,calvin --distribution zipfian --theta 0,0.9 --clients peak", long: true, repeated: true},
 	{name: "tune", command: "tune", flags: "--protocol 2pl,occ --distribution zipfian --subject-to p99<200ms", long: true, repeated: true},
 	{name: "quorum", flags: quorum1M + "--requests 200000", repeated: true},
