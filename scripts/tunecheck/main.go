@@ -48,9 +48,9 @@ func main() {
 		falseClaims()
 	case len(args) == 2 && checks[args[0]].row != nil:
 		check, out := checks[args[0]], csv.NewWriter(os.Stdout)
-		d := drawer{rng.Seed(must(strconv.ParseUint(args[1], 10, 64))).Stream(args[0])}
+		d := drawer{Stream: rng.Seed(must(strconv.ParseUint(args[1], 10, 64))).Stream(args[0])}
 		fmt.Println(check.header)
-		for range configurations {
+		for d.row = range configurations {
 			must(0, out.WriteAll([][]string{check.row(d)}))
 		}
 	default:

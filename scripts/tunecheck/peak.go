@@ -20,7 +20,7 @@ var peakScreening = stage{"101", 20_000}
 // checkPeak compares --clients peak with a grid of 0.5 to 8 times the chosen load. The grid ends early once throughput
 // has fallen by 15%.
 func checkPeak(d drawer) []string {
-	base := d.system()
+	base := d.peakSystem()
 	asked := append(slices.Clone(base), "clients=peak")
 	search := must(loadsearch.NewPeak(&must(specOf(asked...).Expand())[0]))
 	must(0, loadsearch.Run([]*loadsearch.Search{&search.Search}, simulateAll))
