@@ -11,6 +11,7 @@ import (
 
 // TestPostgresFindsEveryDeadlock mixes all kinds of waits on three rows. Each wait is checked for deadlock only
 // once. If the central detector missed an edge of the waits-for graph, the run would therefore stay deadlocked.
+// The attempts are limited, because retries that take FOR SHARE can otherwise starve an update for ever. That ends no wait.
 func TestPostgresFindsEveryDeadlock(t *testing.T) {
 	withFiles(t, map[string]string{
 		"schema.sql": "create table t (id int primary key, v int); insert into t values (0, 0), (1, 0), (2, 0);",
@@ -47,7 +48,7 @@ commit;`,
 	for _, shards := range []string{"1", "3"} {
 		for seed := 1; seed <= 4; seed++ {
 			r := runWith(t, "sql=mix.sql", "schema=schema.sql", "protocol=postgres", "param=deadlock_timeout=3ms", "replication=none",
-				"shards="+shards, "clients=40", "requests=1000", "seed="+strconv.Itoa(seed))
+				"shards="+shards, "clients=40", "requests=1000", "max-attempts=50", "seed="+strconv.Itoa(seed))
 			if r.Verdict != reports.VerdictOK {
 				t.Errorf("%s shards, seed %d: %s: %s", shards, seed, r.Verdict, r.Why)
 			}

@@ -157,7 +157,7 @@ func TestDesignChoices(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"foundationdb.spread-logs", "innodb.purge-delay", "postgres.plan", "spanner.epsilon-ratio", "sqlite.busy-sleep"}; !slices.Equal(assumptions, want) {
+	if want := []string{"foundationdb.spread-logs", "innodb.purge-delay", "postgres.plan", "postgres.wakeup-time", "spanner.epsilon-ratio", "sqlite.busy-sleep"}; !slices.Equal(assumptions, want) {
 		t.Errorf("the parameters %q are assumptions, want %q", assumptions, want)
 	}
 }

@@ -147,7 +147,7 @@ func (r *Run) Identity() string {
 	// run of fixed length has the same identity as in releases without the setting extend. Protocol-specific
 	// and changed defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
 	// those defaults were introduced.
-	c := commandLine{run: r, defaultOf: func(f *Field, r *Run) string { return cmp.Or(f.baselineDefault(), f.commonDefaultIn(r)) }}
+	c := commandLine{run: r.withBaselineParams(), defaultOf: func(f *Field, r *Run) string { return cmp.Or(f.baselineDefault(), f.commonDefaultIn(r)) }}
 	c.writeSettings()
 	id := c.text("run", names.Resolve)
 	if extend := r.Get("extend"); extend != extendNone {

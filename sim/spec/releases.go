@@ -1,12 +1,17 @@
 package spec
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
+	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
+	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
 )
@@ -168,7 +173,9 @@ var releases = []release{{
 	constants: "cpu-log log-syncs disk-sync",
 	defaults:  []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
 }, {
-	version: "0.9.0",
+	version:   "0.9.0",
+	constants: "postgres.wakeup-time",
+	defaults:  []formerDefault{{"postgres.wakeup-time", "0s", nil}},
 }, {
 	version: "0.10.0",
 }}
@@ -182,13 +189,39 @@ const baselineRelease = "0.5.0"
 // "". That value, and not the current default, is the one that a run's identity omits, so that stored runs keep their
 // names.
 func (f *Field) baselineDefault() string {
-	since := slices.IndexFunc(releases, func(r release) bool { return r.version == baselineRelease })
-	for _, r := range releases[since:] {
+	for _, r := range releasesSinceBaseline() {
 		if i := slices.IndexFunc(r.defaults, func(d formerDefault) bool { return d.setting == f.Name && d.applies == nil }); i >= 0 {
 			return r.defaults[i].value
 		}
 	}
 	return ""
+}
+
+// withBaselineParams is the counterpart of baselineDefault for the parameters of r's protocol. It returns a run that omits
+// each value that was the default in baselineRelease, and that states each default that has changed since.
+func (r *Run) withBaselineParams() *Run {
+	for _, release := range releasesSinceBaseline() {
+		for _, d := range release.defaults {
+			if !d.isParamOf(r) {
+				continue
+			}
+			owner, name, _ := strings.Cut(d.setting, ".")
+			value := cmp.Or(r.Param[d.setting], param.Find(txnproto.MustProtocol(owner).Params, name).Default)
+			changed := *r
+			changed.Param = map[string]string{}
+			maps.Copy(changed.Param, r.Param)
+			changed.Param[d.setting] = value
+			if value == d.value {
+				delete(changed.Param, d.setting)
+			}
+			r = &changed
+		}
+	}
+	return r
+}
+
+func releasesSinceBaseline() []release {
+	return releases[slices.IndexFunc(releases, func(r release) bool { return r.version == baselineRelease }):]
 }
 
 // formerStart is the fixed value that the SQL clock had before it became a setting.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/sim/event"
+	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 )
@@ -20,21 +21,33 @@ type hotRow struct {
 
 	timersSet int
 	failed    []int // slots, in order of failure
+	granted   []int // slots, in the order in which their waits ended
+	rand      *rng.Stream
 }
 
 func newHotRow(n int, config RowLocks) *hotRow {
-	h := &hotRow{loop: event.New(), txns: make([]txnproto.Txn, n)}
+	h := newIdleRow(n, config, 1)
+	for i := range n {
+		h.request(i, txnproto.Op{Kind: txnproto.Write})
+	}
+	return h
+}
+
+func newIdleRow(n int, config RowLocks, seed rng.Seed) *hotRow {
+	h := &hotRow{loop: event.New(), txns: make([]txnproto.Txn, n), rand: seed.Stream("control")}
 	h.locks = controltest.NewBare(&txnproto.Protocol{New: func(bare txnproto.Host, _ txnproto.Params) txnproto.Controller {
 		h.Host = bare
 		return NewRowLocks(h, config)
 	}}, 1).Controller()
 	h.expire = h.loop.Handle("timer", h.locks.(txnproto.Timed).Timer)
-	for i := range h.txns {
-		tx := &h.txns[i]
-		tx.ID, tx.Slot = txnproto.TxnID(i+1), i
-		h.locks.Access(tx, &txnproto.Op{Kind: txnproto.Write})
-	}
 	return h
+}
+
+// request starts the transaction in a slot with op.
+func (h *hotRow) request(slot int, op txnproto.Op) {
+	tx := &h.txns[slot]
+	tx.ID, tx.Slot = txnproto.TxnID(slot+1), slot
+	h.locks.Access(tx, &op)
 }
 
 // commit commits the first n transactions, one in each millisecond.
@@ -46,6 +59,7 @@ func (h *hotRow) commit(n int) {
 	}
 }
 
+func (h *hotRow) Rand() *rng.Stream         { return h.rand }
 func (h *hotRow) Now() event.Time           { return h.loop.Now() }
 func (h *hotRow) Cancel(t event.Timer) bool { return h.loop.Cancel(t) }
 
@@ -55,7 +69,9 @@ func (h *hotRow) After(d time.Duration, arg uint64) event.Timer {
 }
 
 func (h *hotRow) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
-	if !v.IsGranted() {
+	if v.IsGranted() {
+		h.granted = append(h.granted, tx.Slot)
+	} else {
 		h.failed = append(h.failed, tx.Slot)
 	}
 }

@@ -14,7 +14,7 @@ type NextKeys = innodb.Config
 // NewNextKeys returns InnoDB's lock manager for one shard.
 func NewNextKeys(h txnproto.Host, n NextKeys) txnproto.Controller { return innodb.New(h, n) }
 
-// RowLocks configures the model of PostgreSQL's lock manager, with DeadlockTimeout and LockTimeout.
+// RowLocks configures the model of PostgreSQL's lock manager, with DeadlockTimeout, LockTimeout and WakeupTime.
 // For its rules, see go doc ./txnproto/locking/internal/postgres.
 type RowLocks = postgres.Config
 

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/course/run/sessions"
+	"interleave/internal/course/run/stepwise"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -32,8 +33,15 @@ func (l *Lab) expand(settings *spec.Spec, c *Case, protocol string, given map[st
 	if err := settings.Set("protocol", protocol); err != nil {
 		return spec.Run{}, err
 	}
-	for _, k := range slices.Sorted(maps.Keys(given)) {
-		if err := settings.Set("param", protocol+"."+k+"="+given[k]); err != nil {
+	params := map[string]string{}
+	if p, found := txnproto.ProtocolNamed(protocol); found {
+		if name, value, ok := stepwise.FixedOrder(p); ok {
+			params[name] = value
+		}
+	}
+	maps.Copy(params, given)
+	for _, k := range slices.Sorted(maps.Keys(params)) {
+		if err := settings.Set("param", protocol+"."+k+"="+params[k]); err != nil {
 			return spec.Run{}, err
 		}
 	}

@@ -88,13 +88,13 @@ func clientSettings(clients int) []setting {
 func paramSettings(p *txnproto.Protocol) []setting {
 	_, external := registry.Extended(registry.Protocol, p.Name)
 	var all []setting
-	varied := len(slices.DeleteFunc(slices.Clone(p.Params), param.SelectsGranting))
+	varied := len(slices.DeleteFunc(slices.Clone(p.Params), variedOnRequest))
 	for _, d := range p.Params {
 		if external {
 			d = decodeHelp(d)
 		}
 		// The weights of a protocol's parameters add up to at most that of three client settings.
-		s := setting{name: d.Name, param: true, ordered: numeric(d), weight: min(1, 3/float64(varied)), onRequest: param.SelectsGranting(d)}
+		s := setting{name: d.Name, param: true, ordered: numeric(d), weight: min(1, 3/float64(varied)), onRequest: variedOnRequest(d)}
 		for _, v := range candidates(d) {
 			if _, err := param.Accept(d, v); err == nil && !excluded(d, v) {
 				s.values = append(s.values, d.Canonical(v))
@@ -109,6 +109,12 @@ func paramSettings(p *txnproto.Protocol) []setting {
 		all = append(all, s)
 	}
 	return all
+}
+
+// variedOnRequest reports whether a parameter is tuned only if --vary names it. The wake-up time of postgres belongs to the
+// machine, and is no setting of the server.
+func variedOnRequest(d txnproto.Param) bool {
+	return param.SelectsGranting(d) || d.Name == "wakeup-time"
 }
 
 // policySettings derives a setting from each parameter of a run's policies.

@@ -1,6 +1,7 @@
 package stepwise
 
 import (
+	"interleave/internal/base/registry"
 	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
 	"interleave/nodes/replication"
@@ -37,6 +38,9 @@ type BenchConfig struct {
 // NewBench builds a bench. Call Start before anything else.
 func NewBench(c BenchConfig) *Bench {
 	b := &Bench{loop: c.Loop}
+	if name, value, ok := FixedOrder(c.Protocol); ok && !c.Params.Given(name) {
+		c.Params = c.Params.With(name, value)
+	}
 	config := nodes.Config{Workload: c.Workload, Protocol: c.Protocol, Params: c.Params, Installs: c.Installs, Blocks: c.Blocks}
 	if err := b.buildCluster(benchNetwork(wire.MsgKindNames[:]), config, nil); err != nil {
 		panic("stepwise: " + err.Error())
@@ -45,6 +49,12 @@ func NewBench(c BenchConfig) *Bench {
 	b.Clients = client.New(c.Loop, 1, c.Workload, b.Cluster, c.Clients)
 	b.Cluster.SetClients(b.Clients)
 	return b
+}
+
+// FixedOrder returns the parameter that keeps the waiters of a protocol in order, if they otherwise race. Schedules and
+// labs use it by default, so that a reader can predict their outcome.
+func FixedOrder(p *txnproto.Protocol) (name, value string, ok bool) {
+	return "wakeup-time", "0s", registry.Is(registry.Protocol, p.Name, "postgres")
 }
 
 // benchClientSite is the site of all clients. The node is at site 0.

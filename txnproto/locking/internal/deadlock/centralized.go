@@ -83,7 +83,7 @@ func flagsOf(r *lockmgr.Request) WaitFlags {
 	switch {
 	case r.Upgrade || r.SkipsQueue():
 		f |= holdersOnly
-	case r.Want.Row == lockmgr.X:
+	case r.Want.Row == lockmgr.X && r.Entry.InOrderOfEpochs():
 		f |= blockedByAll
 	}
 	return f

@@ -12,7 +12,7 @@
 //	KeySpace         keyspace.go   the keys that delimit gaps; splits and merges gap locks
 //	Table            locktable.go  the rules for granting, upgrading and queueing; ordering.go has queues by age
 //	granting         granting.go   asks a granting policy which waiter is next
-//	Entry, Request   entry.go      the holders of one key; queue.go has its waiters
+//	Entry, Request   entry.go      the holders of one key; queue.go has its waiters, and overtaking.go moves them
 //	cohort           cohort.go     consecutive waiters that a scan of a long queue treats as one
 //	thinLock         thinlock.go   the compact form of a lock that only one transaction has requested
 //	Txn              txn.go        a transaction's locked keys and its current wait

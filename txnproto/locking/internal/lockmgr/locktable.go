@@ -185,7 +185,7 @@ func (tab *Table) EnqueueAfter(r *Request, want Lock, after *Request) {
 	e := r.Entry
 	if e.queue == nil {
 		e.queue = freelist.Record(&tab.freeQueues)
-		e.queue.reordered = false
+		e.queue.reordered, e.queue.overtaken = false, false
 	}
 	e.queue.insert(r, want, after)
 	e.queue.descents += tab.descentsAt(r)
@@ -318,6 +318,7 @@ func (tab *Table) NoteNewBlocker(r *Request, old, l Lock) {
 // REQUIRES: e has no cohort.
 func (tab *Table) Reorder(e *Entry, order []*Request) {
 	e.queue.reorder(order)
+	e.queue.reordered = true
 	tab.reblocked = append(tab.reblocked, order...)
 	tab.grantWaiters(e)
 }

@@ -13,6 +13,7 @@ type waitQueue struct {
 	arrivals   uint64 // the highest Request.arrival so far
 	skipping   int    // waiters with SkipsQueue
 	reordered  bool   // it has had another order since it was last empty
+	overtaken  bool   // since then, PostgreSQL's model has moved a waiter; see overtaking.go
 	cohort     cohort
 	descents   int // under an Order, the waiters that it prefers to the one just ahead
 	// The waiters' transactions and wanted row modes, in queue order. Scanning these is several times
@@ -117,5 +118,5 @@ func (q *waitQueue) reorder(order []*Request) {
 		}
 		previous = r
 	}
-	q.head, q.tail, q.reordered = order[0], previous, true
+	q.head, q.tail = order[0], previous
 }

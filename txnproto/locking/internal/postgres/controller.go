@@ -12,6 +12,9 @@ import (
 type Config struct {
 	DeadlockTimeout time.Duration // lock wait time before a deadlock check
 	LockTimeout     time.Duration // lock wait time before the statement fails; 0: no limit
+	// WakeupTime is the median time in which a waiter moves to the new version of an updated row. If it is 0, or the host
+	// has no random stream, waiters keep their order.
+	WakeupTime time.Duration
 }
 
 // Controller is the lock manager of one shard.
@@ -33,6 +36,7 @@ func New(h txnproto.Host, config Config) *Controller {
 	c.waits = &rowWaits{table: &m.Table, global: c.global}
 	c.waits.timers = &timers{config: config, locks: m, waits: c.waits, minQueue: minCohortQueue}
 	p := &policy{timers: c.waits.timers, locks: m, waits: c.waits, global: c.global}
+	c.waits.races = newRaces(h, c.waits, config.WakeupTime)
 	m.LockOperation, m.Policy, m.OnQueueScan = c.lockOperation, p, c.waits.advance
 	m.StatementErrors = []txnproto.AbortReason{txnproto.CannotLock, txnproto.LockTimeout, txnproto.Deadlock}
 	m.Table.Barging, m.Release.KeepGaps = true, true
@@ -110,6 +114,9 @@ func (c *Controller) Finish(tx *txnproto.Txn, outcome txnproto.Outcome) {
 		return
 	}
 	c.locks.CancelWait(t)
+	if c.waits.races != nil {
+		c.waits.races.handOver(t, outcome)
+	}
 	if outcome == txnproto.Committed {
 		c.waits.followUpdates(t, tx)
 	}

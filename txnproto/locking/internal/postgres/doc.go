@@ -4,6 +4,7 @@
 //
 //   - Rows have four lock modes (manual, sec. 13.3.2). A row lock that is compatible with the holders is
 //     granted at once, even if others are waiting. See controller.go.
+//   - The waiters for a row keep their order only until it is updated. See race.go.
 //   - Table and advisory locks have their own modes, and are granted in queue order. See named.go.
 //   - One wait for a row consists of several waits in the server, each of which restarts lock_timeout
 //     and deadlock_timeout. See waits.go and timers.go.

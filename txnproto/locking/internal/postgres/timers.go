@@ -134,7 +134,8 @@ func (s *timers) join(r *lockmgr.Request) bool {
 	return true
 }
 
-// separate gives r its own state and timers, if it is in a cohort. REQUIRES: no member is ahead of r.
+// separate gives r its own state and timers, if it is in a cohort.
+// REQUIRES: no member is ahead of r, or r is about to be moved.
 func (s *timers) separate(r *lockmgr.Request) {
 	if c := s.waits.backend(r.Txn).cohort; c != nil {
 		s.set(r.Txn, s.locks.Host.Now().Sub(c.since))

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"interleave/sim/event"
+	simrng "interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 )
@@ -29,6 +30,7 @@ func (h *loggingHost) record(what ...any) {
 	h.log = append(h.log, fmt.Sprintln(int64(h.Now()), h.Stats().Work, what))
 }
 
+func (h *loggingHost) Rand() *simrng.Stream                             { return h.Host.(txnproto.RandHost).Rand() }
 func (h *loggingHost) Now() event.Time                                  { return h.loop.Now() }
 func (h *loggingHost) Shards() int                                      { return h.shards }
 func (h *loggingHost) Shard() txnproto.ShardID                          { return txnproto.ShardID(h.shards - 1) }
@@ -52,10 +54,11 @@ func (h *loggingHost) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 func randomRun(seed uint64, minQueue int) (log []string, cohorts bool) {
 	rng := rand.New(rand.NewPCG(seed, 1))
 	h := &loggingHost{loop: event.New(), shards: 1 + rng.IntN(2), waiting: map[*txnproto.Txn]bool{}, failed: map[*txnproto.Txn]bool{}}
+	wakeupTime := time.Duration(seed%2) * 20 * time.Millisecond
 	var c *Controller
 	controltest.NewBare(&txnproto.Protocol{New: func(bare txnproto.Host, _ txnproto.Params) txnproto.Controller {
 		h.Host = bare
-		c = New(h, Config{DeadlockTimeout: time.Second, LockTimeout: time.Duration(rng.IntN(4)) * time.Second})
+		c = New(h, Config{DeadlockTimeout: time.Second, LockTimeout: time.Duration(rng.IntN(4)) * time.Second, WakeupTime: wakeupTime})
 		return c
 	}}, 3)
 	c.waits.timers.minQueue = minQueue

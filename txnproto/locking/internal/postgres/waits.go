@@ -26,13 +26,14 @@ import (
 // wait anew: for B's transaction ID if B updates x, and for the new version's tuple lock if B only locks
 // it. A locking SELECT keeps the old tuple lock meanwhile, so the timers of those behind it run on.
 //
-// Departures: a subtransaction has the ID of its parent. The server's waiters race for the next version
-// when B ends, and the losers need its tuple lock if the winner has not written it yet. Here they keep
-// their order, and need the tuple lock after every second commit. That reproduces the throughput of
-// examples/transfer.sql on the server, which is underestimated by 40% if they never need it.
+// Departures: a subtransaction has the ID of its parent. The losers of a race (race.go) need the tuple
+// lock if the winner has not written the row yet. Here they need it after every second commit. That
+// reproduces the throughput of examples/transfer.sql on the server, which is underestimated by 40% if
+// they never need it.
 type rowWaits struct {
 	table    *lockmgr.Table
 	timers   *timers
+	races    *races // nil if waiters keep their order
 	global   *deadlock.Centralized
 	backends []backend // by slot
 	lastXID  uint64
@@ -44,6 +45,7 @@ type backend struct {
 	xid    uint64  // its transaction ID; 0 until it writes or locks a row
 	own    rowWait // out of date while it is in a cohort
 	cohort *cohort
+	won    []move // of the rows that it got ahead of other waiters
 }
 
 // rowWait is the state of a waiting transaction.
@@ -54,7 +56,10 @@ type rowWait struct {
 	followsUpdate bool         // it waits for the writer of the next version, without a tuple lock
 }
 
-func (p *rowWaits) begin(tx *txnproto.Txn) { *txnproto.BySlot(&p.backends, tx) = backend{} }
+func (p *rowWaits) begin(tx *txnproto.Txn) {
+	b := txnproto.BySlot(&p.backends, tx)
+	*b = backend{won: b.won[:0]}
+}
 
 func (p *rowWaits) backend(t *lockmgr.Txn) *backend { return &p.backends[t.Slot] }
 
@@ -86,6 +91,9 @@ func (p *rowWaits) startWait(r *lockmgr.Request) {
 		return
 	}
 	r.SetSkipsQueue(r.Upgrade || op.Kind == txnproto.Insert || op.SQL.Has(txnproto.AwaitWriter))
+	if p.races != nil {
+		p.races.arrive(r)
+	}
 	for ahead := range r.Entry.DistinctWaiters() {
 		if ahead == r || r.SkipsQueue() {
 			break

@@ -16,7 +16,7 @@
 //
 // # Departures
 //
-// Waiters for a row are served in FIFO order, whereas in PostgreSQL they race for it. Only SQL
+// With wakeup-time=0s, the waiters for an updated row keep their order, whereas in PostgreSQL they race. Only SQL
 // statements take predicate locks on pages and relations. Only they, and locking reads with an explicit
 // mode, lock row versions instead of keys (rows.go). PostgreSQL has no shards; with several, the model
 // commits as rc, si and ssi do (see package snapshot), with one snapshot for all shards.

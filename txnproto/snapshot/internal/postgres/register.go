@@ -1,13 +1,18 @@
 package postgres
 
 import (
+	"time"
+
 	"interleave/txnproto"
 	"interleave/txnproto/locking"
 	"interleave/txnproto/snapshot/internal/mvcc"
 	"interleave/txnproto/snapshot/internal/ssi"
 )
 
-const isolationParam = "default_transaction_isolation"
+const (
+	isolationParam = "default_transaction_isolation"
+	wakeupParam    = "wakeup-time"
+)
 
 // levelNames are the values of default_transaction_isolation, and levels their meanings.
 var (
@@ -25,7 +30,9 @@ var guarantees = [txnproto.NumLevels]string{
 
 func newController(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 	c := &controller{txns: txnTable{defaultLevel: levels[p.Choice(isolationParam)]}}
-	config := locking.RowLocks{DeadlockTimeout: p.Duration("deadlock_timeout"), LockTimeout: p.Duration("lock_timeout")}
+	config := locking.RowLocks{
+		DeadlockTimeout: p.Duration("deadlock_timeout"), LockTimeout: p.Duration("lock_timeout"), WakeupTime: p.Duration(wakeupParam),
+	}
 	c.Init(h, c, func(h txnproto.Host) txnproto.Controller { return locking.NewRowLocks(h, config) })
 	c.rows = rowVersions{engine: &c.Engine, txns: &c.txns}
 	c.waits = writerWaits{engine: &c.Engine, txns: &c.txns, rows: &c.rows}
@@ -67,7 +74,17 @@ func init() {
 				Name: "lock_timeout", Kind: txnproto.ParamDuration, Default: "0s", UnlimitedAtZero: true,
 				Help: "fail a statement after it waits this long for one lock; 0s = no timeout; SET overrides it for a session",
 			},
+			{
+				Name: wakeupParam, Kind: txnproto.ParamDuration, Default: "200µs", Max: float64(time.Second), Assumption: true,
+				Help: "median time in which each waiter moves to the new version of an updated row, while others can overtake it; 0s = waiters keep their order",
+			},
 		},
+		Departures: []txnproto.Departure{{
+			Text: "keeps the order of the waiters for an updated row if wakeup-time is 0s; real ones race, which lengthens the tail",
+			Applies: func(run *txnproto.RunSummary) bool {
+				return run.Params.Duration(wakeupParam) == 0 && run.LockWaits > 0 && run.WriteCommits > 0
+			},
+		}},
 		TellReadOnly: true,
 		Reads:        txnproto.ReadsFinal,
 		Agree:        ssi.Agree,
