@@ -31,8 +31,18 @@ type peer struct {
 	silence int             // probes since the last reply
 	backlog time.Duration   // of its CPU, as a recentMax over the replies to probes
 
-	repeatedAt        event.Time // when messages were last repeated
-	awaited, answered int32      // the first probe after that, and the newest probe answered
+	answered int32 // the newest probe that it has answered
+
+	// Overdue messages are repeated in a tick, and those of the channel on the reply to a probe. If the two shared a
+	// permit, one could take it whenever it is free, and the other would never be sent again.
+	overduePermit, channelPermit permit
+}
+
+// A permit spaces out the repetitions of messages to one peer. All who ask at the instant at which it is granted get it,
+// so its users must all ask from the same event.
+type permit struct {
+	grantedAt event.Time
+	awaited   int32 // the first probe after that
 }
 
 func newPeerTable(l *leadership) peerTable {
@@ -78,17 +88,21 @@ func (t *peerTable) onReset(node txnproto.NodeID) {
 // want has s probed with the current tick.
 func (t *peerTable) want(s txnproto.ShardID) { t.peers[s].wanted = true }
 
-// mayRepeat has s probed, and reports whether overdue messages may be sent to it again now. They
-// may once a probe that followed the previous repetition is answered. On a congested link that
-// probe queues behind them, so repetitions cannot pile up. Probes bypass the CPUs, so repetitions
-// also wait for as long as an answer can be queued there.
+// mayRepeat has s probed, and reports whether the current tick may send overdue messages to it again.
 func (t *peerTable) mayRepeat(s txnproto.ShardID) bool {
+	return t.acquire(s, &t.peers[s].overduePermit)
+}
+
+// acquire has s probed, and reports whether one of its permits is granted now. It is granted once a probe that
+// followed the previous repetition is answered. On a congested link that probe queues behind the repeated messages, so
+// they cannot pile up. Probes bypass the CPUs, so repetitions also wait for as long as an answer can be queued there.
+func (t *peerTable) acquire(s txnproto.ShardID, permit *permit) bool {
 	p, now := &t.peers[s], t.l.c.loop.Now()
 	p.wanted = true
-	if p.repeatedAt != now && p.answered >= p.awaited && now >= p.repeatedAt.Add(t.queueing(s)) {
-		p.repeatedAt, p.awaited = now, t.probes+1
+	if permit.grantedAt != now && p.answered >= permit.awaited && now >= permit.grantedAt.Add(t.queueing(s)) {
+		permit.grantedAt, permit.awaited = now, t.probes+1
 	}
-	return p.repeatedAt == now
+	return permit.grantedAt == now
 }
 
 // queueing returns how long an answer from s, a shard or commit.Client, can wait for CPUs. The longest exchange is a
@@ -214,7 +228,7 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 		return
 	}
 	p.channel.onAck(&t.l.c.pool, m.Link.Ack)
-	if m.Link.Ack < m.Link.Seq && t.mayRepeat(m.From) {
+	if m.Link.Ack < m.Link.Seq && t.acquire(m.From, &p.channelPermit) {
 		p.channel.retransmit(t.l.node, m.Link.Seq)
 	}
 }
