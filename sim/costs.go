@@ -122,8 +122,9 @@ func (r *run) chargeableEnds() uint64 {
 	if nodes.DetectsFailures(r.cluster) {
 		return 0
 	}
-	// Each pending event may be a message of the replication that has yet to be received.
-	unpaid := nodes.UnreceivedMessages(r.cluster) + uint64(r.loop.Len())
+	// Each pending event may be a message of the replication that has yet to be received, and so may each message that
+	// waits behind a lost one.
+	unpaid := nodes.UnreceivedMessages(r.cluster) + uint64(r.loop.Len()+r.cluster.Config().Net.HeldBack())
 	return r.window.costs.messageEnds - min(r.window.costs.messageEnds, unpaid)
 }
 

@@ -129,3 +129,14 @@ func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 		}
 	}
 }
+
+// This run ends while a message of the replication waits behind a lost one, so its receiver has yet to pay for it.
+func TestMessagesBehindALostOneAreNotDue(t *testing.T) {
+	r := runOne(t, specOf(t, strings.Fields(`protocol=2pl-basic param=detect-after=350ms param=detect-interval=350ms distribution=uniform keys=8 ops=1
+		classes=reader:1:ops=2-4,read=1;writer:1:ops=1-2,rmw=0.5,update=0.5;mixed:1:ops=2-3,read=0.5,rmw=0.4,read-for-update=0.1
+		clients=1 rate=5 backoff-max=700ms shards=2 replicas=2 rpcs-in-flight=128 network=five-regions region-delay=350ms
+		leaders=washington followers=next loss=0.02 requests=1 warmup=0s seed=6`)...)[0])
+	if check := costCheck(r); check.Status != reports.CheckPassed {
+		t.Errorf("%s: %s", check.Status, check.Detail)
+	}
+}

@@ -95,6 +95,25 @@ func (n *Net) Blocked(from, to Site) bool {
 	return c != nil && (len(c.held) > 0 || c.releasedAt >= n.loop.Now())
 }
 
+// HeldBack returns the number of messages that wait for an earlier one that was lost on their link. Every other message
+// in flight has an event pending, but these have none.
+func (n *Net) HeldBack() (count int) {
+	if n.recovery == nil {
+		return 0
+	}
+	for _, c := range n.recovery.connections {
+		if c == nil {
+			continue
+		}
+		for _, i := range c.held {
+			if !n.recovery.segments[i].lost {
+				count++
+			}
+		}
+	}
+	return count
+}
+
 func newRecovery(n *Net) *recovery {
 	r := &recovery{net: n, connections: make([]*connection, len(n.links))}
 	r.hDepart = n.loop.Handle("netsim.depart", r.depart)

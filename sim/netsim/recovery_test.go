@@ -65,6 +65,25 @@ func TestFastRetransmit(t *testing.T) {
 	}
 }
 
+func TestHeldBack(t *testing.T) {
+	r := lossyRig(t, 0.4)
+	lost, behind := 0, 0
+	for key := range uint64(20) {
+		if _, losses := r.sendCounting(netsim.Parcel{Key: key}); losses > 0 {
+			lost++
+		} else if lost > 0 {
+			behind++
+		}
+	}
+	r.loop.RunUntil(1.5e6) // the messages before the first loss have arrived, and nothing is retransmitted yet
+	if got := r.net.HeldBack(); got != behind || behind == 0 || r.loop.Len() != lost {
+		t.Errorf("%d messages are held back and %d events pending, want %d and %d", got, r.loop.Len(), behind, lost)
+	}
+	if r.loop.Run(); r.net.HeldBack() != 0 {
+		t.Errorf("%d messages are held back at the end", r.net.HeldBack())
+	}
+}
+
 // If the gap X to the next message is exponential with mean g, a rare loss delays its message by
 // E[min(RTT + RTO, X + RTT)] = RTT + g(1 − exp(−RTO/g)), where RTO is the minimum timeout.
 func TestMeanRepairTimeUnderPoissonTraffic(t *testing.T) {
