@@ -203,9 +203,10 @@ func (c *Cluster) Waiting() int {
 }
 
 // Delayed reports whether a wait that is certain to end will last at least d longer. Such waits are for a link, a
-// retransmission, a latch, a CPU, a disk or a clock.
+// retransmission, a latch, a CPU, a disk or a clock, or they are the think time of a program that a shard executes.
 func (c *Cluster) Delayed(d time.Duration) bool {
-	if c.cfg.Net.Backlog() >= d || c.shared.Latches.Backlog(c.loop.Now()) >= d {
+	now := c.loop.Now()
+	if c.cfg.Net.Backlog() >= d || c.shared.Latches.Backlog(now) >= d || c.shared.PausedUntil.Sub(now) >= d {
 		return true
 	}
 	for _, n := range c.nodes {
@@ -220,7 +221,7 @@ func (c *Cluster) Delayed(d time.Duration) bool {
 		return true
 	}
 	for _, b := range c.branches {
-		if b.ClockAt >= c.loop.Now().Add(d) {
+		if b.ClockAt >= now.Add(d) {
 			return true
 		}
 	}

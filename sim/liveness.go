@@ -2,11 +2,11 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/policies"
@@ -40,8 +40,9 @@ type liveness struct {
 	protocolTimer      time.Duration // see longestProtocolTimer
 	detectionOff       bool          // the protocol leaves deadlocks unresolved
 
-	stuck   string // describes the first request that was stuck during the measurement
-	skipped skip   // why progress after healing was not checked
+	congested bool            // the latest check has seen a message that takes longer than the RPC timeout
+	stuck     message.Message // describes the first request that was stuck during the measurement
+	skipped   skip            // why progress after healing was not checked
 }
 
 const (
@@ -55,7 +56,7 @@ const (
 // checkPeriod records the first request that has been stuck since a fault last started or healed. The watchdog (see
 // progressMonitor.start) calls checkPeriod periodically during the measurement.
 func (l *liveness) checkPeriod() {
-	if l.faults.auditor == nil || l.stuck != "" {
+	if l.faults.auditor == nil || l.stuck != nil {
 		return
 	}
 	from, limit := max(l.lastChange(), l.clients.LastAbandoned()), l.limit()
@@ -75,8 +76,8 @@ func (l *liveness) checkAndHeal() {
 	if l.faults.auditor == nil {
 		return
 	}
-	if l.checkPeriod(); l.stuck != "" {
-		l.report.fail(reports.VerdictUnrecovered, "%s", l.stuck)
+	if l.checkPeriod(); l.stuck != nil {
+		l.report.fail(reports.VerdictUnrecovered, "%v", l.stuck)
 	}
 	in.HealTemporary()
 	skipped, unhealed := l.check(), len(in.Active())
@@ -131,6 +132,7 @@ func (l *liveness) check() (skipped skip) {
 		return skipped
 	}
 	from, limit := l.requiredFrom(), l.limit()
+	l.congested = false
 	progress, why := l.progress(from, limit)
 	for progress == audit.Inconclusive && l.driver.stop == stopDone && !l.driver.allDone() && l.loop.Now().Sub(from) < limit {
 		next := l.loop.Now().Add(progressCheckEvery)
@@ -144,12 +146,12 @@ func (l *liveness) check() (skipped skip) {
 	case audit.Inconclusive:
 		return skip{result.SkipInconclusive, "inconclusive, since the workload finished or its requests are too slow"}
 	case audit.Unrecovered:
-		l.report.fail(reports.VerdictUnrecovered, "%s", l.explain(why, l.whyStuck(limit)))
+		l.report.fail(reports.VerdictUnrecovered, "%v", l.explain(why, l.whyStuck(limit)))
 	case audit.Livelocked:
 		if l.clients.LastAbandoned() > 0 {
 			return skip{result.SkipInconclusive, "inconclusive, since the requests livelock without their deadlines"}
 		}
-		l.report.fail(reports.VerdictLivelocked, "%s", l.explain(why, ""))
+		l.report.fail(reports.VerdictLivelocked, "%v", l.explain(why, nil))
 	default:
 		panic("sim: unknown outcome of the progress check")
 	}
@@ -229,6 +231,7 @@ func (l *liveness) requiredFrom() event.Time {
 
 func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progress, audit.Violation) {
 	service := l.faults.auditor.service
+	l.congested = l.congested || l.cluster.Config().Net.Backlog() >= l.faults.timeouts.RPC
 	// Requests that wait for admission are checked only if no admitted request is open.
 	var running, queued []audit.OpenRequest
 	for _, o := range l.clients.Open() {
@@ -255,24 +258,27 @@ func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progres
 
 // explain describes a lack of progress. The text includes the time since a fault last started or healed, and lists
 // the active faults.
-func (l *liveness) explain(why audit.Violation, details string) string {
+func (l *liveness) explain(why audit.Violation, details message.Message) message.Message {
 	active, change := l.faults.describeActive(), "healed"
 	if active != "" {
 		change = "started or healed"
 	}
 	since := l.loop.Now().Sub(l.lastChange()).Round(time.Millisecond)
-	return fmt.Sprintf("%s after the last fault %s, %s%s%s", units.Duration(since), change, why, details, active)
+	return message.Sprintf("%s after the last fault %s, %s%v%s", units.Duration(since), change, why, details, active)
 }
 
-// whyStuck names the leaderless shards or the blocked transactions of a cluster that has not recovered.
-func (l *liveness) whyStuck(limit time.Duration) string {
+// whyStuck names the leaderless shards, the blocked transactions or the slow messages of a cluster that has not recovered.
+func (l *liveness) whyStuck(limit time.Duration) message.Message {
 	if shards := l.cluster.Leaderless(); shards != "" {
-		return "; " + shards
+		return message.Text("; " + shards)
 	}
 	if who := l.cluster.WhoWaits(l.loop.Now().Add(-limit)); who != "" {
-		return "; blocked: " + who
+		return message.Text("; blocked: " + who)
 	}
-	return ""
+	if l.congested {
+		return message.Sprintf("; messages take longer than the RPC timeout: try a longer %v", message.Setting("rpc-timeout"))
+	}
+	return nil
 }
 
 // detectionOff reports whether the protocol's deadlock detection is disabled.

@@ -97,8 +97,9 @@ func (r *run) drainBound() time.Duration {
 	// no-op that the leader commits while it waits.
 	batches := time.Duration(r.repl.Stats().Waits.MostUnsent) / time.Duration(cmp.Or(r.spec.LogBatch, 1))
 	backlog := batches * timeoutFactor * (roundTrip + r.spec.LogDisk().WriteTime() + 10*time.Millisecond)
-	// The messages of abandoned requests can be queued for far longer than any request has lasted.
-	for d := time.Second; r.clients.LastAbandoned() > 0 && d < 1000*time.Hour && r.cluster.Delayed(d); d *= 2 {
+	// The messages of abandoned requests can be queued for far longer than any request has lasted, and a program that a
+	// shard executes can be in a longer think time.
+	for d := time.Second; d < 1000*time.Hour && r.cluster.Delayed(d); d *= 2 {
 		slowest = max(slowest, 2*d)
 	}
 	return max(drainTimeout, timeoutFactor*slowest, catchUpRoundTrips*roundTrip) + backlog + r.faults.healingTime()

@@ -97,6 +97,8 @@ type progressMonitor struct {
 	longestGap    time.Duration // longest time between two completions
 	abortsSince   tally.Aborts  // the aborts since lastCompleted
 	abortsEver    tally.Aborts
+	lastAborted   event.Time
+	abortsAtOnce  int  // the aborts at the instant lastAborted, since the last completion
 	timeouts      int  // the attempts that have reached --attempt-timeout or, after the first of those, a deadline
 	anyFinished   bool // some request has ended without being given up
 	round         round
@@ -128,6 +130,7 @@ func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
 	p.longestGap = max(p.longestGap, r.End.Sub(p.lastCompleted))
 	p.lastCompleted = r.End
 	p.abortsSince.Reset()
+	p.abortsAtOnce = 0
 }
 
 // attemptAborted counts an abort for livelock detection. If the abort ends the current round (see the type round),
@@ -137,6 +140,10 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	p.abortsSince.Add(reason, 1)
 	p.abortsEver.Add(reason, 1)
 	p.round.aborts.Add(reason, 1)
+	if now := p.loop.Now(); now != p.lastAborted {
+		p.lastAborted, p.abortsAtOnce = now, 0
+	}
+	p.abortsAtOnce++
 	if reason == txnproto.RPCTimeout {
 		p.faults.countTimeout()
 		p.faults.outages.requestsHeld() // a shard without a leader refuses calls, so that only the attempt times out
@@ -209,6 +216,18 @@ func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, abor
 	}
 	p.report.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted %v",
 		done, p.since(from), p.since(p.driver.began), aborts.Total(), p.explainAborts(aborts.Commonest()))
+}
+
+// failZeroTime fails a run in which virtual time has stopped advancing. If an attempt and its retry take no time, a
+// conflict repeats without end, while the transaction that causes it waits for an event that is due later.
+func (p *progressMonitor) failZeroTime(open int) {
+	now := p.loop.Now()
+	if p.lastAborted == now && p.abortsAtOnce >= livelockAborts*max(1, open) {
+		p.report.fail(reports.VerdictLivelocked, "virtual time stopped advancing at %v, because attempts abort and are retried in zero time (main reason: %v): "+
+			"try %v with a %v above 0", now, p.abortsSince.Commonest(), message.SettingValue("retry", "exponential"), message.Setting("backoff"))
+		return
+	}
+	p.report.fail(reports.VerdictStalled, "virtual time stopped advancing at %v because requests take zero time; outstanding requests: %d%s", now, open, p.stallCause())
 }
 
 func (p *progressMonitor) advice() message.Message {
@@ -494,7 +513,7 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 		p.report.fail(reports.VerdictVirtualTimeBound, "reached %v; outstanding requests: %d, blocked operations: %d%s%v",
 			message.SettingValue("max-virtual-time", units.Duration(p.spec.MaxVirtualTime)), len(open), waiting, timestampWaiters(open), p.nearLivelock())
 	case stopZeroTimeLoop:
-		p.report.fail(reports.VerdictStalled, "virtual time stopped advancing at %v because requests take zero time; outstanding requests: %d%s", p.loop.Now(), len(open), p.stallCause())
+		p.failZeroTime(len(open))
 	case stopNoLeader:
 		p.report.fail(reports.VerdictStalled, "clients could not start: %s after %s of virtual time", p.cluster.Leaderless(), units.Duration(spec.ElectionBound))
 	case stopInterrupted:

@@ -47,6 +47,31 @@ func TestWaitForASlowLatchIsNoStall(t *testing.T) {
 	}
 }
 
+// A program that the shards execute thinks there, and not in its client.
+func TestThinkTimeAtAShardIsNoStall(t *testing.T) {
+	for _, settings := range []string{
+		"protocol=calvin param=epoch=1s workload-param=op-think=5m",
+		"protocol=slog workload-param=op-think=5m",
+		"protocol=detock workload-param=op-think=5m",
+	} {
+		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform ops=2 clients=2 requests=3 warmup=0s max-virtual-time=100h")...)[0])
+		if r.Verdict != reports.VerdictOK || r.VirtualNS < int64(5*time.Minute) {
+			t.Errorf("%s: %s after %d ns: %s", settings, r.Verdict, r.VirtualNS, r.Why)
+		}
+	}
+}
+
+func TestRetriesInZeroTimeAreALivelock(t *testing.T) {
+	for _, settings := range []string{"protocol=sqlite retry-discount=1", "protocol=sqlite cpu-op=0s"} {
+		settings += " logic=node distribution=uniform keys=4 ops=2 clients=4 shards=1 requests=50 warmup=0s "
+		r := runOne(t, specOf(t, strings.Fields(settings+"retry=immediate")...)[0])
+		if r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "retried in zero time") {
+			t.Errorf("%s: %s: %s", settings, r.Verdict, r.Why)
+		}
+		mustBeOK(t, runOne(t, specOf(t, strings.Fields(settings+"retry=exponential")...)[0])) // as the verdict advises
+	}
+}
+
 func TestDeadClientKeepsItsShareOfAFiniteWorkload(t *testing.T) {
 	for _, replicas := range []string{"1", "3"} {
 		r := runFlags(t, strings.Fields("protocol=si workload=queue keys=30 clients=2 shards=1 think=100ms fault=client-death:c0@500ms duration=30s replicas="+replicas))

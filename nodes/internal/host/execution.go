@@ -215,6 +215,7 @@ func (x *execution) Run(sets []*commit.ReadSet) {
 	x.revisited = ran.Revisited
 	if ran.Pause > 0 {
 		m.Parts[wire.PartThink] += ran.Pause
+		c.PausedUntil = max(c.PausedUntil, x.r.h.Now().Add(ran.Pause))
 		c.Recorder.Describe(event.KindThinkTime)
 		x.stepAfter(ran.Pause, stepCompute)
 		return

@@ -88,12 +88,14 @@ type Shared struct {
 	SearchedUnlocked bool
 	// LongestTimer is the longest delay for which a controller or a commit protocol has set a timer.
 	LongestTimer time.Duration
-	Purges       storage.PurgeLog
-	LostMethods  []string            // of the controllers; see wrapping.Lost
-	Latches      hardware.Latches    // unused without Config.Latch
-	Programs     programs.Results    // empty unless the shards execute the programs
-	Regions      *Regions            // nil without full replication
-	Recorder     *causality.Recorder // nil unless the run is explained
+	// PausedUntil is the latest end of the think times of programs that the shards execute.
+	PausedUntil event.Time
+	Purges      storage.PurgeLog
+	LostMethods []string            // of the controllers; see wrapping.Lost
+	Latches     hardware.Latches    // unused without Config.Latch
+	Programs    programs.Results    // empty unless the shards execute the programs
+	Regions     *Regions            // nil without full replication
+	Recorder    *causality.Recorder // nil unless the run is explained
 	// OldestSnapshot is a lower bound on the snapshots of follower reads. It is 0 without them.
 	OldestSnapshot txnproto.Timestamp
 
