@@ -41,7 +41,9 @@ func Run(t testing.TB, protocol string, o Options) {
 	if o.Commit != "" {
 		pinned["commit"] = o.Commit
 	}
-	space, notes, err := fuzzer.Space{Seed: cmp.Or(o.Seed, 1), Protocols: []string{protocol}, Params: o.Params, Parts: pinned, Policy: o.Policy}.Compatible()
+	space, notes, err := fuzzer.Space{
+		Seed: cmp.Or(o.Seed, 1), Protocols: []string{protocol}, Params: o.Params, Parts: pinned, Policy: o.Policy, Size: fuzzer.AllSizes,
+	}.Compatible()
 	if err != nil {
 		t.Fatalf("fuzz: %v", err)
 	}

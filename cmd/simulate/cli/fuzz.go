@@ -32,6 +32,7 @@ type fuzzCommand struct {
 	protocols  []string
 	policy     string
 	faultKinds []string
+	size       string
 	part       partFlag
 	jobs       int
 	keepGoing  bool
@@ -44,9 +45,12 @@ func newFuzzCommand(env *environment) *cobra.Command {
 		Use:   "fuzz",
 		Short: "Search for bugs with random settings and fault plans",
 		Long: `Simulate random cases, each a protocol, a workload, settings and a fault plan.
-One case in three has no faults and many conflicts instead. A failed check, a
-failure to recover, a panic or a hang stops the search. The case is then shrunk
-and printed as a simulate run command, and the exit code is 1.
+One case in three has no faults and many conflicts instead. Most cases are
+small, but one in 15 has tens of clients, many keys and mostly default settings.
+
+A failed check, a failure to recover, a panic or a hang stops the search. The
+case is then shrunk and printed as a simulate run command, and the exit code
+is 1.
 
 With --commit, nearly all cases have several shards, and most lose a leader
 while commits are in flight.`,
@@ -66,10 +70,11 @@ while commits are in flight.`,
 		c.Flags().StringSlice(part, nil, "`values` of the setting "+part+" to test (default: drawn at random)")
 	}
 	c.Flags().StringSliceVar(&cmd.faultKinds, "fault-kinds", nil, "`kinds` of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
+	c.Flags().StringVar(&cmd.size, "size", fuzzer.SizeNames[fuzzer.AllSizes], "`size` of the cases: small, ordinary or all")
 	c.Flags().Var(&cmd.part, "part", "execute one part of the cases, such as 2/4 for the second of four, or auto as in simulate run")
 	jobsVar(c, &cmd.jobs, "cases")
 	c.Flags().BoolVar(&cmd.keepGoing, "keep-going", false, "list all failures, grouped by message, instead of shrinking the first")
-	countVar(c, &cmd.onlyCase, "case", 1, math.MaxInt32, "execute only this case of the same --seed and choice of protocols, parts and faults")
+	countVar(c, &cmd.onlyCase, "case", 1, math.MaxInt32, "execute only this case of the same --seed and choice of protocols, parts, faults and size")
 	return c
 }
 
@@ -163,6 +168,11 @@ func (cmd *fuzzCommand) newSearch(c *cobra.Command) (fuzzer.Search, error) {
 			s.Parts[part] = strings.Join(values, ",")
 		}
 	}
+	size := slices.Index(fuzzer.SizeNames, input.Choice(cmd.size, fuzzer.SizeNames))
+	if size < 0 {
+		return s, unknownNameError("size", cmd.size, fuzzer.SizeNames)
+	}
+	s.Size = fuzzer.Size(size)
 	var err error
 	s.Kinds, s.FaultFree, err = parseFaultKinds(cmd.faultKinds)
 	return s, err

@@ -17,7 +17,7 @@ import (
 
 // TestFuzzCommandsReproduce: the printed command is the run that was executed.
 func TestFuzzCommandsReproduce(t *testing.T) {
-	space := fuzzer.Space{Seed: 3, Protocols: strings.Split(everyProtocol(), ", ")}
+	space := fuzzer.Space{Seed: 3, Protocols: strings.Split(everyProtocol(), ", "), Size: fuzzer.AllSizes}
 	for n := 1; n <= 50; n++ {
 		c, err := space.Case(n)
 		if err != nil {
@@ -67,6 +67,7 @@ func TestFuzzRefusesBadInput(t *testing.T) {
 		"--seed x":            `seed: "x" is not allowed`,
 		"--protocol 2pk":      `"2pk"`,
 		"--fault-kinds crush": `did you mean "crash"`,
+		"--size ordinry":      `did you mean "ordinary"`,
 		"--case 3 --part 1/2": "case: cannot be used with --part",
 	} {
 		wantOutput(t, "fuzz "+args, exitBadInput, want)

@@ -1,7 +1,6 @@
 package fuzzer
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,14 +28,12 @@ type Case struct {
 	settings []setting
 	plan     fault.Plan
 	seed     rng.Seed
-	patience int // recovery periods from the last healing to the end of the run
+	patience int  // recovery periods from the last healing to the end of the run
+	ordinary bool // see Size
 }
 
 // timeoutGroup holds the settings that are refused in a run without faults.
 const timeoutGroup = "Faults"
-
-// heavyLoss hits one of the 70 messages of a TPC-C new-order in 97% of its attempts.
-const heavyLoss = 0.05
 
 var fields = spec.Fields()
 
@@ -90,12 +87,6 @@ func (c Case) Run() (spec.Run, error) {
 	if c.plan.HasFailures() && r.Bandwidth > 0 && event.TransferTime(largestReply(&r), r.Bandwidth) > timeouts.RPC {
 		return r, fmt.Errorf("at %d bytes/s, the reply to a scan can outlast the RPC timeout", r.Bandwidth)
 	}
-	if sync := c.worstSlowdown() * float64(r.LogDisk().WriteTime()); c.plan.HasFailures() && sync > float64(timeouts.Recovery()) {
-		return r, errors.New("overlapping slow disks make one log write outlast the time to recover")
-	}
-	if c.plan.HasFailures() && r.Workload == "tpcc" && r.Loss >= heavyLoss {
-		return r, fmt.Errorf("with loss %v, nearly every attempt of a long transaction can have a retransmission that outlasts the RPC timeout", r.Loss)
-	}
 	return r, checkSound(&r)
 }
 
@@ -112,24 +103,12 @@ func largestReply(r *spec.Run) int64 {
 	return rows * int64(w.ValueBytes())
 }
 
-// worstSlowdown returns the largest product of slow-disk factors that are in effect together.
-func (c Case) worstSlowdown() float64 {
-	worst := 1.0
-	for _, at := range c.plan {
-		product := 1.0
-		for _, f := range c.plan {
-			if f.Kind.Name == "slow-disk" && f.At <= at.At && (f.Duration == 0 || at.At < f.At+f.Duration) {
-				product *= f.Value
-			}
-		}
-		worst = max(worst, product)
-	}
-	return worst
-}
-
 // duration leaves time to recover after the last fault. Without faults, it keeps the case's scale.
 func (c Case) duration(timeouts spec.Timeouts) time.Duration {
 	recovery := timeouts.Recovery()
+	if c.ordinary {
+		recovery /= 2 // this saves requests; the progress check extends a run that has not recovered by its end
+	}
 	if election, ok := c.get("election-timeout"); ok && !c.plan.HasFailures() {
 		d, _ := time.ParseDuration(election) // it was valid with faults
 		recovery = horizons[len(horizons)-1] * d

@@ -39,6 +39,7 @@ type Space struct {
 	Policy string
 	// MaxRequests, unless it is 0, shortens the cases.
 	MaxRequests int
+	Size        Size
 }
 
 var (
@@ -54,7 +55,7 @@ const (
 	maxFaults   = 6
 	redraws     = 4   // of a value that validation refuses
 	planRedraws = 50  // of a subset of kinds that is empty or does not fit
-	caseRedraws = 200 // with slow disks as the only faults, most plans overlap too much
+	caseRedraws = 200 // of a case that is refused as a whole
 	// recoveries is the initial patience of a case.
 	recoveries = 1
 )
@@ -87,10 +88,14 @@ func (s Space) Case(n int) (c Case, err error) {
 	if s.testsCommit() {
 		every = commitFaultFreeEvery
 	}
-	faultFree := len(s.Kinds) == 0 || s.FaultFree && (round+index)%every == 0
+	ordinary := s.Size.isOrdinary(round + index)
+	faultFree := len(s.Kinds) == 0 || s.FaultFree && !ordinary && (round+index)%every == 0
 	random := s.Seed.Stream(fmt.Sprint("fuzz case ", n))
 	for range caseRedraws {
-		d := drawer{Space: s, faultFree: faultFree, surgeOdds: odds, random: random, density: pick(random, densities)}
+		d := drawer{Space: s, faultFree: faultFree, surgeOdds: odds, random: random, density: pick(random, densities), share: 1}
+		if ordinary {
+			d.ordinary, d.share = true, pick(random, ordinaryShares)
+		}
 		if err = d.drawCase(protocol); err == nil {
 			d.drawOverload()
 			d.drawGranting(protocol)
@@ -106,6 +111,7 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 		settings: []setting{{"protocol", protocol.Name, true}},
 		seed:     rng.Seed(1 + intn(d.random, 1_000_000)),
 		patience: recoveries,
+		ordinary: d.ordinary,
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.Params)) {
 		d.c = d.c.with(setting{"param", name + "=" + d.Params[name], true})
@@ -139,9 +145,12 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	d.drawZones()
 	d.drawHomes()
 	if d.faultFree {
-		if intn(d.random, costCaseEvery) == 0 {
+		switch {
+		case d.ordinary:
+			d.drawOrdinaryLoad()
+		case intn(d.random, costCaseEvery) == 0:
 			d.aimAtCosts()
-		} else {
+		default:
 			d.drawBusyLoad()
 		}
 		d.aimAtSlowLog()
@@ -152,9 +161,12 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	if !d.drawPlan(timeouts) {
 		return errors.New("no kind of fault fits the cluster")
 	}
-	if d.testsCommit() {
+	switch {
+	case d.testsCommit():
 		d.aimAtCommits(timeouts)
-	} else {
+	case d.ordinary:
+		d.adaptPlan(timeouts)
+	default:
 		d.aimAtSplitBrain(timeouts)
 		d.aimAtSlowLog()
 	}
@@ -162,7 +174,11 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 		return err
 	}
 	d.drawServiceFailover()
-	d.drawLoad()
+	if d.ordinary {
+		d.drawOrdinaryLoad()
+	} else {
+		d.drawLoad()
+	}
 	d.drawDelayAndWeights()
 	d.drawLate()
 	return nil
@@ -171,17 +187,11 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 // drawHardware draws the costs of a log write and the sharing of CPUs. It uses a stream of its own, so the rest of a
 // case does not depend on it.
 func (d *drawer) drawHardware() {
-	before := *d
 	d.random = d.c.seed.Stream("fuzz hardware")
 	d.draw("cpu-log", "", sometimes("0.0002T 0.002T 0.01T").withChance(0.2))
 	d.draw("log-syncs", "", sometimes("2 2 3").withChance(0.15))
 	d.draw("disk-sync", "", sometimes("parallel").withChance(0.15))
 	d.draw("shared-cpus", "", sometimes("all all clients:1 n1+n2 clients+n1+n3:2/n2:1 n2+n3+n5:3").withChance(0.2))
-	d.random = before.random
-	// The faults were drawn for faster log writes, and may now slow them beyond the time to recover.
-	if _, err := d.c.Run(); err != nil {
-		*d = before
-	}
 }
 
 // drawGranting draws the granting policy. It comes last and has its own stream, so the rest of a case does not depend on it.
@@ -201,12 +211,6 @@ func (d *drawer) drawLate() {
 	}
 	// This draw comes last, so that it changes no other setting of a case.
 	d.draw("dedicated-clients", "", sometimes("true").withChance(0.1))
-	// If CPU time is free, a procedure that retries at once on a local shard would keep virtual time from advancing.
-	// Free operations suffice for that, because a controller need not count any check.
-	freeRetries := d.run.CPUOp.IsZero() || d.run.CPUCheck == 0 || d.run.RetryDiscount == 1
-	if d.run.Logic == "node" && d.run.Get("retry") == "immediate" && freeRetries {
-		d.try(setting{"local-latency", "10µs", true})
-	}
 	d.drawHardware()
 }
 
@@ -231,7 +235,7 @@ func (d *drawer) drawTiming() spec.Timeouts {
 	}
 	for _, f := range fields {
 		if f.Group == timeoutGroup && !slices.Contains(timing, f.Name) {
-			d.draw(f.Name, "", ruleOfSetting(f))
+			d.draw(f.Name, "", d.adapt(f.Name, ruleOfSetting(f)))
 		}
 	}
 	return d.run.Timeouts()
@@ -242,21 +246,27 @@ type drawer struct {
 	Space
 	random    *rng.Stream
 	density   float64
-	faultFree bool // the case has no fault other than a surge
-	surgeOdds int  // one case in this many has a surge; 0: none
+	share     float64 // scales the probability of every draw whose rule is not adapted
+	ordinary  bool    // the case is of ordinary size
+	faultFree bool    // the case has no fault other than a surge
+	surgeOdds int     // one case in this many has a surge; 0: none
 	c         Case
 	run       spec.Run      // of c
 	election  time.Duration // the timeout that other times are multiples of
+	rate      float64       // the requests per second that a case of ordinary size aims at
 	late      []func()      // the postponed draws; see rule.late
 }
 
 // adapt returns the rule of a setting or workload parameter for this kind of case.
 func (d *drawer) adapt(name string, r rule) rule {
-	if own, ok := commitRules[name]; ok && d.testsCommit() && (!d.faultFree || name == "shards") {
-		return own
+	if own, ok := ordinaryRules[name]; ok && d.ordinary {
+		return own.forThisKind()
 	}
-	if own, ok := faultFreeRules[name]; ok && d.faultFree {
-		return own
+	if own, ok := commitRules[name]; ok && d.testsCommit() && (!d.faultFree || name == "shards") {
+		return own.forThisKind()
+	}
+	if own, ok := faultFreeRules[name]; ok && d.faultFree && (!d.ordinary || name == "replication") {
+		return own.forThisKind()
 	}
 	return r
 }
@@ -316,7 +326,11 @@ func (d *drawer) draw(flag, prefix string, r rule) {
 		d.late = append(d.late, func() { d.draw(flag, prefix, r) })
 		return
 	}
-	if len(r.values) == 0 || d.random.Float64() >= cmp.Or(r.chance, d.density) {
+	chance := cmp.Or(r.chance, d.density)
+	if !r.adapted {
+		chance *= d.share
+	}
+	if len(r.values) == 0 || d.random.Float64() >= chance {
 		return
 	}
 	for range redraws {
@@ -371,7 +385,11 @@ func ownParams(w workloads.Info) []txnproto.Param {
 // makes plans that repeat a few kinds as likely as plans that mix many.
 func (d *drawer) drawPlan(timeouts spec.Timeouts) bool {
 	shape := d.run.FaultShape()
-	bounds := fault.Bounds{Horizon: pick(d.random, horizons) * timeouts.Election, ClockJump: timeouts.ClockMargin()}
+	lengths := horizons
+	if d.ordinary {
+		lengths = ordinaryHorizons
+	}
+	bounds := fault.Bounds{Horizon: pick(d.random, lengths) * timeouts.Election, ClockJump: timeouts.ClockMargin()}
 	if bound, ok := d.run.ClockBound(); ok {
 		bounds.ClockJump = min(bounds.ClockJump, bound-d.run.ClockSkew+1)
 	}
@@ -442,7 +460,7 @@ func (d *drawer) drawLoad() {
 // pace makes requests arrive about gap apart, in a closed or an open loop.
 func (d *drawer) pace(gap time.Duration) {
 	if intn(d.random, 8) == 0 && d.try(setting{"rate", fmt.Sprint(int(time.Second/gap) + 1), true}) {
-		d.draw("max-open", "", settingRules["max-open"])
+		d.draw("max-open", "", d.adapt("max-open", settingRules["max-open"]))
 		return
 	}
 	d.try(setting{"think", "exp:" + brief(gap*time.Duration(d.run.Clients)), true})

@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/engine/fault"
 	_ "interleave/internal/testutil/ballast"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
@@ -48,10 +47,12 @@ func TestEveryRowIsDrawnOrExcluded(t *testing.T) {
 			t.Errorf("%s: want either values or an exclusion in ranges.go", key)
 		}
 	}
-	for name := range faultFreeRules {
-		_, isSetting := rules[name]
-		if _, isParam := rules["workload-param."+name]; !isSetting && !isParam {
-			t.Errorf("faultfree.go has a rule for %s, which does not exist", name)
+	for file, own := range map[string]map[string]rule{"faultfree.go": faultFreeRules, "ordinary.go": ordinaryRules} {
+		for name := range own {
+			_, isSetting := rules[name]
+			if _, isParam := rules["workload-param."+name]; !isSetting && !isParam {
+				t.Errorf("%s has a rule for %s, which does not exist", file, name)
+			}
 		}
 	}
 	for prefix, exceptions := range map[string]map[string]rule{"": settingRules, "param.": protocolRules, "workload-param.": workloadRules} {
@@ -181,16 +182,4 @@ func caseOf(t *testing.T, settings, plan string) Case {
 		c = c.with(setting{name, value, name == "protocol"})
 	}
 	return c
-}
-
-// sqlite counts no checks, so free operations make its retries take no time.
-func TestFreeRetriesGetALocalLatency(t *testing.T) {
-	d := drawer{c: caseOf(t, "protocol=sqlite logic=node retry=immediate cpu-op=0s", "none"), random: rng.Seed(1).Stream("test")}
-	if err := d.rebuild(); err != nil {
-		t.Fatal(err)
-	}
-	d.drawLate()
-	if _, ok := d.c.get("local-latency"); !ok {
-		t.Errorf("%s can stop virtual time", d.run.Command())
-	}
 }

@@ -23,6 +23,14 @@
 //   - Most YCSB cases mix read-only transactions, short writers and transactions that can cause write skew.
 //   - Latencies and pauses are often heavy-tailed, so that one transaction spans many others.
 //
+// # Cases of ordinary size
+//
+// Under [AllSizes], these replace one in ten of the cases with faults. The other cases are small, as described above.
+//
+//   - 24 to 96 clients with a think time make up to about 5,000 requests on 3,000 to 1,000,000 keys.
+//   - Most settings keep their defaults, including the number of operations and the timeouts.
+//   - Traffic precedes and follows the faults. One plan in three begins with a period of loss on all links.
+//
 // # Overload
 //
 //   - One case in six, of either kind, becomes an open loop with a surge.
@@ -48,7 +56,7 @@ import (
 	"interleave/internal/experiment/pool"
 )
 
-// defaultTimeout is about a thousand times what a case takes.
+// defaultTimeout is about a thousand times what a small case takes.
 const defaultTimeout = time.Minute
 
 // Search describes which cases to try, and how.

@@ -49,6 +49,7 @@ const (
 // outcome is what became of a case.
 type outcome struct {
 	run     spec.Run
+	size    Size
 	result  *reports.Result // nil after a panic, an error or a hang
 	failure *Failure
 	excuse  excuse
@@ -159,6 +160,9 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 	job.Mode = pool.OnBoth // if the case has no faults
 	result, err := j.executor.Execute(ctx, job, nil)
 	o, f := outcome{run: r}, &Failure{Command: r.Command(), Faults: len(c.plan), c: c}
+	if c.ordinary {
+		o.size = Ordinary
+	}
 	switch {
 	case ctx.Err() != nil:
 		return o, ctx.Err()

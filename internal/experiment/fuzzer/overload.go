@@ -38,12 +38,18 @@ func (d *drawer) drawSurge() {
 	c := d.c.without("think").without("retry-buffer").without("dedicated-clients").without("start-spread")
 	length := d.run.Duration
 	rate := d.run.Rate
-	if d.faultFree {
+	switch {
+	case d.ordinary:
+		rate = d.rate
+		if d.faultFree {
+			length = time.Duration(float64(d.run.Requests) / rate * float64(time.Second))
+		}
+	case d.faultFree:
 		n := min(d.run.Requests, 2*surgeRequests) // outside the surge, few requests conflict
 		c = c.with(setting{"requests", fmt.Sprint(n), true})
 		rate = pick(d.random, []float64{5, 20, 100}) / d.election.Seconds()
 		length = time.Duration(float64(n) / rate * float64(time.Second))
-	} else if rate == 0 {
+	case rate == 0:
 		rate = float64(pick(d.random, requestBudgets)) / length.Seconds()
 	}
 	// The surge is in the first half of the run, like most other faults.
@@ -58,16 +64,24 @@ func (d *drawer) drawSurge() {
 
 // drawDeadline gives all classes one deadline, or each its own or none.
 func (d *drawer) drawDeadline() {
-	draw := func() string { return brief(time.Duration(pick(d.random, deadlines) * float64(d.election))) }
-	value := draw()
+	value := d.drawTimeLimit()
 	if w, err := d.run.NewWorkload(); err == nil && len(w.Classes()) > 1 && intn(d.random, 2) == 0 {
 		terms := slices.Clone(w.Classes())
 		for i := range terms {
-			terms[i] += "=" + pick(d.random, []string{value, draw(), draw(), "0"})
+			terms[i] += "=" + pick(d.random, []string{value, d.drawTimeLimit(), d.drawTimeLimit(), "0"})
 		}
 		value = strings.Join(terms, ",")
 	}
 	d.adopt(d.c.with(setting{name: "deadline", value: value}))
+}
+
+// drawTimeLimit returns a deadline or an attempt timeout.
+func (d *drawer) drawTimeLimit() string {
+	limits := deadlines
+	if d.ordinary {
+		limits = ordinaryDeadlines
+	}
+	return brief(time.Duration(pick(d.random, limits) * float64(d.election)))
 }
 
 // adopt replaces the case by c, if that is valid.

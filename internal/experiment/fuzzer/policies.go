@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"interleave/internal/base/param"
 	"interleave/internal/engine/policies"
@@ -45,7 +44,11 @@ func (d *drawer) drawAdmission() {
 	if !d.run.Changes("admission-order") {
 		return
 	}
-	d.draw("mpl", "", sometimes("1 2 2 3 4").withChance(0.7))
+	limits := sometimes("1 2 2 3 4")
+	if d.ordinary {
+		limits = ordinaryRules["mpl"]
+	}
+	d.draw("mpl", "", limits.withChance(0.7).forThisKind())
 	// A protocol that has priorities starves the lower classes of locks by design.
 	if w, err := d.run.NewWorkload(); err == nil && len(w.Classes()) > 1 && !txnproto.MustProtocol(d.run.Protocol).Priorities {
 		d.adopt(d.c.with(setting{name: "priority", value: pick(d.random, w.Classes()) + "=1"}))
@@ -54,7 +57,7 @@ func (d *drawer) drawAdmission() {
 
 // drawAttemptTimeout also limits the attempts, since a request that needs longer than the timeout would never end.
 func (d *drawer) drawAttemptTimeout() {
-	timeout := brief(time.Duration(pick(d.random, deadlines) * float64(d.election)))
+	timeout := d.drawTimeLimit()
 	d.adopt(d.c.with(setting{name: "attempt-timeout", value: timeout}).with(setting{"max-attempts", pick(d.random, []string{"2", "3", "10"}), true}))
 }
 

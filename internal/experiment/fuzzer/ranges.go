@@ -26,6 +26,8 @@ type rule struct {
 	chance float64
 	// late postpones the draw to the end of a case. A new setting needs it, or it would change every case of every seed.
 	late bool
+	// adapted marks the rule of one kind of case; see drawer.share.
+	adapted bool
 	// excluded says why the setting is not drawn from the table.
 	excluded string
 }
@@ -37,6 +39,7 @@ func always(values string) rule               { return rule{values: strings.Fiel
 func excluded(reason string) rule             { return rule{excluded: reason} }
 func (r rule) withChance(chance float64) rule { r.chance = chance; return r }
 func (r rule) drawnLate() rule                { r.late = true; return r }
+func (r rule) forThisKind() rule              { r.adapted = true; return r }
 
 var (
 	derived     = excluded("chosen by a step of its own")

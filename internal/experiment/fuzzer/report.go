@@ -34,25 +34,26 @@ type Report struct {
 	undercharged []int            // numbers of the cases whose cost check gave a warning
 	excused      map[excuse][]int // case numbers
 
-	protocols, workloads, replication, faults tally // runs that have each
-	unhealed                                  tally // runs with a fault that never heals
-	parts                                     tally // runs that have each, unless it is the default
-	overload                                  tally // runs with a deadline, a surge, an admission order or an attempt timeout
-	events, aborts                            tally
-	anomalies                                 tally // runs without isolation that have each
+	protocols, workloads, sizes, replication, faults tally // runs that have each
+	unhealed                                         tally // runs with a fault that never heals
+	parts                                            tally // runs that have each, unless it is the default
+	overload                                         tally // runs with a deadline, a surge, an admission order or an attempt timeout
+	events, aborts                                   tally
+	anomalies                                        tally // runs without isolation that have each
 }
 
 // tally counts by name.
 type tally map[string]uint64
 
 func newReport(seed rng.Seed) *Report {
-	return &Report{seed: seed, excused: map[excuse][]int{}, protocols: tally{}, workloads: tally{}, replication: tally{}, faults: tally{}, unhealed: tally{}, parts: tally{}, overload: tally{}, events: tally{}, aborts: tally{}, anomalies: tally{}}
+	return &Report{seed: seed, excused: map[excuse][]int{}, protocols: tally{}, workloads: tally{}, sizes: tally{}, replication: tally{}, faults: tally{}, unhealed: tally{}, parts: tally{}, overload: tally{}, events: tally{}, aborts: tally{}, anomalies: tally{}}
 }
 
 func (r *Report) add(number int, o outcome) {
 	r.Runs++
 	r.protocols[o.run.Protocol]++
 	r.workloads[o.run.Workload]++
+	r.sizes[SizeNames[o.size]]++
 	for _, part := range parts.All {
 		if value := o.run.Get(part); value != settingtable.Default(part) {
 			r.parts[value]++
@@ -168,6 +169,7 @@ func (r *Report) Text(program suggest.Program) string {
 	}
 	row("by protocol", r.protocols.items()...)
 	row("by workload", r.workloads.items()...)
+	row("by size", r.sizes.items()...)
 	row("by replication", r.replication.items()...)
 	if r.compared > 0 {
 		row("model of Raft", units.Plural(r.compared, "run")+" compared with hashicorp/raft")

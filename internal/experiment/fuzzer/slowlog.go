@@ -18,7 +18,7 @@ const (
 // reads. It draws from a stream of its own, so the other cases do not depend on it.
 func (d *drawer) aimAtSlowLog() {
 	own := d.c.seed.Stream("fuzz slow log")
-	if d.run.MaxStaleness() == 0 || d.run.Fsync.Mean() >= slowSync || intn(own, slowLogOdds) > 0 {
+	if d.ordinary || d.run.MaxStaleness() == 0 || d.run.Fsync.Mean() >= slowSync || intn(own, slowLogOdds) > 0 {
 		return
 	}
 	if d.faultFree {
