@@ -222,7 +222,7 @@ const Unchecked = "unchecked"
 // Anomaly is one kind of isolation anomaly, with its smallest dependency cycle.
 type Anomaly struct {
 	Name    string   `json:"name"`               // the kind of anomaly
-	Count   uint64   `json:"count"`              // the number of its occurrences
+	Count   uint64   `json:"count"`              // the number of dependency cycles found, which may share transactions; of reads for G1a and G1b; of contradictions for inconsistent
 	Cycle   []string `json:"cycle"`              // the shortest dependency cycle, with one line for each edge
 	AtLeast bool     `json:"at_least,omitempty"` // true if counting stopped at a limit, so that the count is a lower bound
 }

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 )
 
 // Result is the verdict on a history.
@@ -130,7 +130,7 @@ func (r *Result) details() string {
 	return b.String()
 }
 
-// Count is the number of times that a phenomenon was found.
+// Count is the number of times that a phenomenon was found. Result.Counts says what is counted.
 type Count struct {
 	Kind Kind `json:"anomaly"`
 	N    int  `json:"count"`
@@ -138,13 +138,22 @@ type Count struct {
 	AtLeast bool `json:"at_least,omitempty"`
 }
 
-// String returns the count as reports print it: "G2-item ×3" or "G2-item ×1000 or more".
-func (c Count) String() string {
-	s := c.Kind.String() + " ×" + strconv.Itoa(c.N)
-	if c.AtLeast {
-		s += " or more"
+// String returns the count as reports print it: "G2-item (3 dependency cycles)" or "G1a (1,000 or more reads)".
+func (c Count) String() string { return c.Kind.String() + " (" + c.Amount() + ")" }
+
+// Amount returns the number together with what it counts, such as "3 dependency cycles". A transaction can be part of
+// many cycles, so their number says neither how many transactions were affected, nor how many updates were lost.
+func (c Count) Amount() string {
+	noun := "read"
+	if c.Kind.isCycle() {
+		noun = "dependency cycle"
+	} else if c.Kind == Inconsistent {
+		noun = "contradiction"
 	}
-	return s
+	if c.AtLeast {
+		return units.Count(uint64(c.N)) + " or more " + noun + "s"
+	}
+	return units.Quantity(uint64(c.N), noun, noun+"s")
 }
 
 // Promise is the verdict for the transactions of one isolation level, in a history whose

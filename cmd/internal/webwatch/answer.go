@@ -6,7 +6,6 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
@@ -61,11 +60,7 @@ func lostUpdates(results []*result.Result) []ranktext.Sentence {
 	}
 	for _, a := range unisolated[0].Isolation.Anomalies {
 		if a.Name == history.LostUpdate.String() {
-			lost := label.AnomalyCount(&a) + " updates were lost."
-			if a.Count == 1 && !a.AtLeast {
-				lost = "1 update was lost."
-			}
-			return []ranktext.Sentence{{{Text: "Without concurrency control, " + lost}}}
+			return []ranktext.Sentence{{{Text: "Without concurrency control, updates were lost."}}}
 		}
 	}
 	return nil

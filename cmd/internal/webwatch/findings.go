@@ -38,7 +38,7 @@ func findingsOf(r *result.Result) (all []Finding) {
 func anomalies(r *result.Result) Finding {
 	var items []string
 	for _, a := range r.Isolation.Anomalies {
-		items = append(items, prose.Unbroken(label.Anomaly(&a)+" × "+label.AnomalyCount(&a)))
+		items = append(items, label.CountedAnomaly(label.Anomaly(&a), &a))
 	}
 	return Finding{Title: "Anomalies", Text: strings.Join(items, ", "), IsBad: true}
 }

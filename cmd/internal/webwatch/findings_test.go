@@ -9,7 +9,6 @@ import (
 
 	"interleave/cmd/internal/timelines"
 	"interleave/internal/course/conflict"
-	"interleave/internal/render/prose"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -53,14 +52,19 @@ func ownersOf(s timelines.Segments, segment timelines.Segment) (owners []txnprot
 
 func TestAnomalies(t *testing.T) {
 	r := &result.Result{Isolation: result.Isolation{Anomalies: []result.Anomaly{
-		{Name: "lost-update", Count: 393}, {Name: "G-nonadjacent", Count: 2}, {Name: "G2-item", Count: 1000, AtLeast: true},
+		{Name: "lost-update", Count: 393},
+		{Name: "G-nonadjacent", Count: 2},
+		{Name: "G2-item", Count: 1000, AtLeast: true},
+		{Name: "G1a", Count: 1},
+		{Name: result.BrokenInvariant, Count: 1},
 	}}}
-	want := prose.Unbroken("lost update × 393") + ", " + prose.Unbroken("G-nonadjacent × 2") + ", " + prose.Unbroken("write skew × 1,000 or more")
+	const want = "lost update (393 dependency cycles), G-nonadjacent (2 dependency cycles), write skew (1,000 or more dependency cycles), " +
+		"aborted read (1 read), broken-invariant (1 run)"
 	if got := findingsOf(r); len(got) != 1 || got[0].Text != want {
 		t.Errorf("got %+v, want %q", got, want)
 	}
 	c := mustCompare(t, strings.Replace(small, "occ", "none", 1))
-	if got := answerText(c); !strings.HasSuffix(got, " updates were lost.") || c.Outcomes[0].Findings != nil {
+	if got := answerText(c); !strings.HasSuffix(got, "Without concurrency control, updates were lost.") || c.Outcomes[0].Findings != nil {
 		t.Errorf("the answer is %q, and 2pl has the findings %+v", got, c.Outcomes[0].Findings)
 	}
 }

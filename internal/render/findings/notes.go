@@ -110,8 +110,8 @@ func anomalyOf(r *result.Result) message.Message {
 	}
 	for _, a := range r.Isolation.Anomalies {
 		if a.Name == "lost-update" || a.Name == "G2-item" {
-			return message.Sprintf("%s × %s, which %s allows%v",
-				a.Name, label.AnomalyCount(&a), r.Isolation.Promised, message.CommandLineOnly("; --fixes shows an example and compares fixes"))
+			return message.Sprintf("%s, which %s allows%v",
+				label.CountedAnomaly(a.Name, &a), r.Isolation.Promised, message.CommandLineOnly("; --fixes shows an example and compares fixes"))
 		}
 	}
 	return nil

@@ -95,10 +95,15 @@ func Anomaly(a *result.Anomaly) string {
 	return kind.Title()
 }
 
-// AnomalyCount formats the number of occurrences of an anomaly, which may be a lower bound.
-func AnomalyCount(a *result.Anomaly) string {
-	if a.AtLeast {
-		return units.Count(a.Count) + " or more"
+// CountedAnomaly returns a name of an anomaly followed by its count, as in "lost update (101 dependency cycles)".
+func CountedAnomaly(name string, a *result.Anomaly) string {
+	count := history.Count{N: int(a.Count), AtLeast: a.AtLeast}
+	switch {
+	case a.Name == result.BrokenInvariant: // A run checks its invariant once.
+		return name + " (" + units.Quantity(a.Count, "run", "runs") + ")"
+	case count.Kind.UnmarshalText([]byte(a.Name)) != nil: // Only the release that stored it knows what it counted.
+		return name
+	default:
+		return name + " (" + count.Amount() + ")"
 	}
-	return units.Count(a.Count)
 }

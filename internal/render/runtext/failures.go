@@ -43,7 +43,7 @@ func (w *Writer) FailedRuns() string {
 func (w *Writer) AnomalyExamples(r *result.Result) string {
 	var b strings.Builder
 	for _, a := range r.Isolation.Anomalies {
-		b.WriteString("  " + a.Name + " × " + label.AnomalyCount(&a) + ", smallest example:\n")
+		b.WriteString("  " + label.CountedAnomaly(a.Name, &a) + ", smallest example:\n")
 		for _, edge := range a.Cycle {
 			b.WriteString("    " + prose.Wrap(edge, w.Width-4, "      ") + "\n")
 		}
@@ -76,7 +76,7 @@ func (w *Writer) UpperBoundAnomalies(bounds string) []string {
 	}
 	var found []string
 	for _, a := range sums {
-		found = append(found, prose.Unbroken(a.Name+" × "+label.AnomalyCount(&a)))
+		found = append(found, label.CountedAnomaly(a.Name, &a))
 	}
 	text := strings.TrimSpace(label.Protocol(last, last.Settings().ProtocolLabel)+" guarantees no isolation. "+bounds) + " "
 	switch {

@@ -100,7 +100,7 @@ func ThreeRuns() []*result.Result {
 	bad.Verdict, bad.Why = result.VerdictIsolation, "to guarantees serializable: lost update"
 	bad.Isolation.Found = "read-committed"
 	bad.Isolation.Note = "checked in windows of 1000 transactions overlapping by 100"
-	bad.Isolation.Anomalies = []result.Anomaly{{Name: "lost update", Count: 2, Cycle: []string{"T5 → T7: T7 overwrote key 3", "T7 → T5: T5 did not see it"}}}
+	bad.Isolation.Anomalies = []result.Anomaly{{Name: "lost-update", Count: 2, Cycle: []string{"T5 → T7: T7 overwrote key 3", "T7 → T5: T5 did not see it"}}}
 	return []*result.Result{
 		Collected(Spec("2pl", "uniform", ""), 1, txnproto.Deadlock),
 		bad,
