@@ -54,6 +54,7 @@ func TestObservationsReachTheRules(t *testing.T) {
 		kind     note.Kind
 	}{
 		{"protocol=occ keys=60 clients=8 retry=adaptive backoff-max=2ms", note.BackoffCapped},
+		{"protocol=occ keys=60 clients=8 backoff=100ms", note.BackoffCapped},
 		{"clients=2 loss=0.01", note.NoCongestionControl},
 		{"replication=none shards=1 ops=2 clients=4 page-io=5ms buffer-hits=1", note.Unsteady},
 	} {

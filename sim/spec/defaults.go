@@ -117,6 +117,7 @@ func (d defaults) complete(r *Run) error {
 		return err
 	}
 	d.upgrade.applySettings(r)
+	d.raiseBackoffMax(r)
 	d.chooseExtension(r)
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
@@ -124,6 +125,16 @@ func (d defaults) complete(r *Run) error {
 	d.chooseCollapseGuard(r)
 	d.chooseStarvationRule(r)
 	return nil
+}
+
+// raiseBackoffMax keeps the default limit of the backoff from refusing a longer first backoff. The limit is raised no
+// further, so that it does not jump where the two meet; the run then notes that its backoff cannot grow.
+func (d defaults) raiseBackoffMax(r *Run) {
+	// If a flag replaces the retry policy of a file, the file's backoff is for another policy, and gives way instead.
+	forOtherPolicy := d.given["retry"].source > d.given["backoff"].source
+	if !d.given.has("backoff-max") && !forOtherPolicy && r.retryReads("backoff") && r.retryReads("backoff-max") {
+		r.BackoffMax = max(r.BackoffMax, r.Backoff)
+	}
 }
 
 // setAgain gives a setting with a single value that value, or its default, whether or not r uses it.

@@ -2,6 +2,7 @@ package spec
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"regexp"
 	"strings"
@@ -65,5 +66,28 @@ func TestSettingThatNeedsAProtocolsDefault(t *testing.T) {
 	}
 	if want := "2pl immediate, calvin immediate, calvin idle-cpu"; err != nil || strings.Join(got, ", ") != want {
 		t.Errorf("got %q, %v; want %s", got, err, want)
+	}
+}
+
+func TestDefaultBackoffMaxAdmitsAnyBackoff(t *testing.T) {
+	for _, c := range []struct{ file, flag, value, want string }{
+		{"", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-100ms 200ms-200ms"},
+		{"backoff: 2s", "retry", "fixed", "2s-100ms"},
+		{"retry: adaptive", "backoff", "2s", "2s-2s"},
+		{"backoff-max: 1s", "backoff", "200ms", "200ms-1s"},
+		{"retry: fixed\nbackoff: 2s", "retry", "exponential", "1ms-100ms"},
+	} {
+		s := New()
+		if err := errors.Join(s.Load("file", []byte("protocol: occ\ndistribution: uniform\n"+c.file)), s.Set(c.flag, c.value)); err != nil {
+			t.Fatal(err)
+		}
+		runs, err := s.Expand()
+		var got []string
+		for _, r := range runs {
+			got = append(got, r.Get("backoff")+"-"+r.Get("backoff-max"))
+		}
+		if err != nil || strings.Join(got, " ") != c.want {
+			t.Errorf("%+v: got %q, %v", c, got, err)
+		}
 	}
 }

@@ -126,7 +126,7 @@ func TestBadSettings(t *testing.T) {
 		{"fsync=", `fsync: "" is not allowed: want a distribution such as`},
 		{"jitter=1.5", `jitter: "1.5" is not allowed: want a number from 0 to 1`},
 		{"check=maybe", `check: "maybe" is not allowed: want true or false`},
-		{"backoff=1s", `backoff-max: 100ms is shorter than backoff: want at least 1s`},
+		{"backoff=1s backoff-max=100ms", `backoff-max: 100ms is shorter than backoff: want at least 1s`},
 		{"retry=sometimes", `retry: "sometimes" is unknown: want one of immediate, fixed, exponential, adaptive`},
 		{"bandwidth=1Mbit", `bandwidth: "1Mbit" is not allowed: want bytes per second as an integer`},
 		{"clinets=4", `unknown field "clinets": did you mean "clients"?`},

@@ -36,7 +36,7 @@ func TestTuneRefusesBadInput(t *testing.T) {
 		"--vary mpl --mpl 4":                      "also given a value",
 		"--vary detect-interval":                  "no effect with detect immediate",
 		"--vary backoff --retry immediate":        "no effect with retry immediate",
-		"--vary backoff=1s":                       "exceeds",
+		"--vary backoff=1s --backoff-max 100ms":   "exceeds",
 		"--seed 1..20000":                         "seed: 1,2,3,…,20000 (20000 values) is not allowed: want one seed",
 		"--clients 1..20000":                      "more than 100 runs",
 		"--theta 0..1:0.01 --ops 1..100":          "use --vary",

@@ -8,8 +8,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
-	"interleave/internal/base/units"
-	"interleave/txnproto/client"
 )
 
 // noteRunLength has package steady decide whether the run is in steady state. It also notes the other limits that were
@@ -35,8 +33,5 @@ func (r *run) noteRunLength() {
 		r.note(note.NoStarvationThreshold, note.Args{Changes: note.Changes{}.Set("starvation-after", oneDigit(metric.StarvationFactor*typical))})
 	}
 	finished.AssessPrecision(res)
-	mean := units.ThreeDigits(time.Duration(res.Latency.MeanNS))
-	if most := r.Settings.BackoffMax; r.Settings.Retry == client.RetryAdaptive && most < mean && r.result.AbortedAttempts > 0 {
-		r.note(note.BackoffCapped, note.Args{Duration: time.Duration(r.result.Latency.MeanNS), Limit: most})
-	}
+	r.noteCappedBackoff()
 }

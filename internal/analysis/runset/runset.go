@@ -4,8 +4,10 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -47,7 +49,7 @@ func New(results []*result.Result, ignored ...string) *Set {
 				continue
 			}
 		}
-		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.variesOnlyByProtocol(n) {
+		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.variesOnlyByProtocol(n) && !s.followsBackoff(n) {
 			s.Varying = append(s.Varying, n)
 		}
 	}
@@ -107,6 +109,17 @@ func (s *Set) InStep(a, b string) bool {
 
 // Varies reports whether a setting is in Varying.
 func (s *Set) Varies(setting string) bool { return slices.Contains(s.Varying, setting) }
+
+// followsBackoff reports whether a setting is backoff-max, and differs only where a longer first backoff has raised it.
+func (s *Set) followsBackoff(name string) bool {
+	return name == "backoff-max" && !slices.ContainsFunc(s.Results, func(r *result.Result) bool {
+		limit := r.Setting(name)
+		raised := limit == r.Setting("backoff") && r.Settings().BackoffMax > defaultBackoffMax
+		return limit != "" && r.Settings().BackoffMax != defaultBackoffMax && !raised
+	})
+}
+
+var defaultBackoffMax, _ = time.ParseDuration(settingtable.Default("backoff-max"))
 
 // DerivedDefault reports whether a setting differs between the runs only because its default depends on
 // other settings, as the number of requests does on the number of clients.

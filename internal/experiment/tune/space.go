@@ -19,6 +19,8 @@ type space struct {
 	settings []setting // by dimension
 	fixed    []setting // given by the user and in effect in base
 	valid    map[string]bool
+	// raisesMax says that a longer backoff raises backoff-max, as it does in a spec that does not give the limit.
+	raisesMax bool
 }
 
 // newSpace returns the space around base: of the settings that vary names or, without any, of all
@@ -64,11 +66,11 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 		sp.Dimensions = append(sp.Dimensions, racing.Dimension{Size: len(one.values), Default: usual, Ordered: one.ordered, Weight: one.weight})
 	}
 	sp.Normalize = sp.normalize
-	return sp, sp.checkBackoff(vary["backoff"].listed)
+	return sp, sp.checkBackoff(vary["backoff"].listed, s.GivenFor(&base, "backoff-max"))
 }
 
-// checkBackoff refuses a listed backoff that no configuration could use.
-func (sp *space) checkBackoff(listed []string) error {
+// checkBackoff refuses a listed backoff that no configuration could use, unless the limit in its way is only the default.
+func (sp *space) checkBackoff(listed []string, maxGiven bool) error {
 	choices := func(name string) []string {
 		if at := slices.IndexFunc(sp.settings, func(s setting) bool { return s.name == name && !s.param }); at >= 0 {
 			return sp.settings[at].values
@@ -81,6 +83,10 @@ func (sp *space) checkBackoff(listed []string) error {
 	limits := choices("backoff-max")
 	for _, v := range listed {
 		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
+			if !maxGiven && slices.Equal(limits, []string{sp.base.Get("backoff-max")}) {
+				sp.raisesMax = true
+				return nil
+			}
 			return message.ErrorIn("vary", "backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer %v",
 				v, strings.Join(limits, ","), message.Setting("backoff-max"))
 		}
@@ -163,6 +169,9 @@ func (sp *space) run(p racing.Point) spec.Run {
 		if err := sp.settings[i].set(&r, sp.settings[i].values[p[i]]); err != nil {
 			panic("tune: a checked value was refused: " + err.Error())
 		}
+	}
+	if sp.raisesMax {
+		r.BackoffMax = max(r.BackoffMax, r.Backoff)
 	}
 	return r
 }
