@@ -275,19 +275,25 @@ func (p probe) expand(protocols, value string) ([]spec.Run, []string, error) {
 // resultCache lets probes share the results of their baseline runs.
 type resultCache map[string]*reports.Result
 
-func (c resultCache) run(t *testing.T, run spec.Run) *reports.Result {
+func (c resultCache) result(t *testing.T, run spec.Run) *reports.Result {
 	settings, _ := json.Marshal(run)
 	if c[string(settings)] == nil {
 		r, err := sim.Run(context.Background(), run, sim.Options{})
 		if err != nil {
 			t.Fatalf("%s: %v", run.Command(), err)
 		}
-		if r.Verdict.Failed() && !r.Verdict.NoProgress() {
-			t.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)
-		}
 		c[string(settings)] = r
 	}
 	return c[string(settings)]
+}
+
+// run is like result, but the run must pass its checks.
+func (c resultCache) run(t *testing.T, run spec.Run) *reports.Result {
+	r := c.result(t, run)
+	if r.Verdict.Failed() && !r.Verdict.NoProgress() {
+		t.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)
+	}
+	return r
 }
 
 func reportsIgnored(r *reports.Result, setting string) bool {
@@ -376,8 +382,9 @@ func isPunctuation(c rune) bool { return strings.ContainsRune(" ,:;", c) }
 // TestNoSettingIsIgnoredSilently checks every setting for costs, commit and read/write paths, placement and faults under each
 // protocol. The setting must have its expected effect, be rejected, or be reported as having no effect. A new
 // setting is covered automatically (see derivedProbes). The default suite skips the remaining protocols of a probe once
-// one has shown its effect.
+// one has shown its effect. The same goes for the parameters of protocols, policies and workloads; see testParams.
 func TestNoSettingIsIgnoredSilently(t *testing.T) {
+	t.Run("parameters", testParams)
 	protocols := suite.Choose(t, []string{"2pl", "to", "occ", "calvin", "spanner"}, builtinProtocols())
 	oneEffectSuffices := suite.Choose(t, true, false)
 	outcomes, cache, settings := map[string]int{}, resultCache{}, map[string]bool{}

@@ -29,8 +29,9 @@ import (
 //	MinOpen     bool            the bound Min of a ParamFloat is itself not allowed
 //	MaxOpen     bool            likewise for Max
 //	Dist        bool            the ParamString is a distribution of durations, and can be swept
-//	Requires    ParamCondition  the parameter has an effect only if this holds, so tune varies it
-//	                            only then; the zero value always holds
+//	Requires    ParamCondition  the parameter has an effect only if this holds; otherwise a sweep of it
+//	                            is refused, and tune does not vary it; the zero value always holds
+//	Needs       []*ParamNeed    further conditions for an effect, such as those on the run's settings
 //	Deprecated  string          if not empty, the parameter is deprecated and tune leaves it out;
 //	                            it says what to use instead, such as "use --commit"
 //	Alternatives []string       the plausible values that simulate sensitivity tries; if it is nil, a
@@ -55,6 +56,21 @@ type Param = param.Param
 //	Value  string  the value that it must have, in canonical form
 //	Above  bool    it must be greater than Value, instead of equal to it
 type ParamCondition = param.Condition
+
+// ParamNeed is a condition without which a parameter has no effect. It must hold whenever the parameter
+// could matter, because a sweep that cannot meet it is refused. Its fields are:
+//
+//	On    string                    the other parameter, or the setting, that decides it
+//	Want  string                    describes the condition, such as "a network of several zones"
+//	Met   func(*ParamContext) bool  tests it
+type ParamNeed = param.Need
+
+// ParamContext is what a ParamNeed can know about a run:
+//
+//	Value(name string) string    the canonical value of a parameter of the same protocol or workload
+//	Setting(name string) string  the value of a setting
+//	Zones  int                   the number of zones of the network; at most 1 if it has none
+type ParamContext = param.Context
 
 // ParamKind is the type of a parameter's value.
 type ParamKind = param.Kind

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -34,22 +35,32 @@ var bankInfo = Info{
 		[]txnproto.Param{
 			keysParam(1000, maxAccounts),
 			{Name: "initial", Kind: txnproto.ParamInt, Default: "1000", Min: 0, Max: 1e12, Help: "initial balance of each account"},
-			{Name: "amount-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e12, Help: "maximum transfer amount (the minimum is 1)"},
-			accessParam,
+			{
+				Name: "amount-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e12,
+				Help:  "maximum transfer amount (the minimum is 1)",
+				Needs: []*txnproto.ParamNeed{needsTransfers},
+			},
+			needing(accessParam, needsTransfers),
 			{
 				Name: "order", Kind: txnproto.ParamChoice, Default: orderDrawn, Choices: []string{orderDrawn, orderByKey},
-				Help: "account access order: drawn = payer first; by-key = key order, which prevents lock-order deadlocks",
+				Help:  "account access order: drawn = payer first; by-key = key order, which prevents lock-order deadlocks",
+				Needs: []*txnproto.ParamNeed{needsTransfers},
 			},
 			{Name: "audit", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that are read-only audits"},
-			{Name: "audit-keys", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps, Help: "number of accounts an audit reads; 0 = scan all"},
-			txnShardsParam("shards per transaction (at most 2 for a transfer), starting with the client's home shard, which has the payer; 0 = draw from all accounts"),
+			{
+				Name: "audit-keys", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps,
+				Help:  "number of accounts an audit reads; 0 = scan all",
+				Needs: []*txnproto.ParamNeed{param.Not("audit", "0")},
+			},
+			needing(txnShardsParam("shards per transaction (at most 2 for a transfer), starting with the client's home shard, which has the payer; 0 = draw from all accounts"), param.SeveralShards),
 			remoteParam("multi-shard transactions"),
 		},
 		keyParams("uniform"),
 		[]txnproto.Param{valueBytesParam(100), opThinkParam("0s")},
 		homeParams(),
 	),
-	make: newBank,
+	make:    newBank,
+	actions: bankActions,
 }
 
 var twoTransfersInfo = Info{
@@ -64,7 +75,8 @@ var twoTransfersInfo = Info{
 		valueBytesParam(100), opThinkParam("2ms"),
 	},
 	Clients: 2, Requests: 2,
-	make: newTwoTransfers,
+	make:    newTwoTransfers,
+	actions: always(updates),
 }
 
 const (

@@ -64,7 +64,8 @@ func courseInfo() Info {
 			Name: "txn-time", Kind: txnproto.ParamString, Default: "1ms", Choices: append(times, mixedTimes),
 			Help: "transaction duration, such as 5ms, or mixed = 30% 0.1ms, 42% 1ms and 28% 10ms",
 		}},
-		make: newCourse,
+		make:    newCourse,
+		actions: always(updates),
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strconv"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -15,14 +16,19 @@ var hotRowInfo = Info{
 	Params: []txnproto.Param{
 		keysParam(100_000, rng.MaxKeys),
 		{Name: "ops", Kind: txnproto.ParamInt, Default: "16", Min: 1, Max: maxOps, Help: "operations per transaction, including the read-modify-write of the hot row"},
-		{Name: "position", Kind: txnproto.ParamFloat, Default: "0", Max: 1, Help: "when the hot row is updated: 0 = first, 1 = last"},
+		{
+			Name: "position", Kind: txnproto.ParamFloat, Default: "0", Max: 1,
+			Help:  "when the hot row is updated: 0 = first, 1 = last",
+			Needs: []*txnproto.ParamNeed{param.Not("ops", "1")},
+		},
 		valueBytesParam(1000),
 		{
 			Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesAtomic},
 			Help: "how the hot row is updated: in-turn = a read for update, then a write; " + writesAtomicHelp,
 		},
 	},
-	make: newHotRow,
+	make:    newHotRow,
+	actions: always(updates),
 }
 
 const hotRowKey txnproto.Key = 0

@@ -39,6 +39,7 @@ var queueInfo = Info{
 	},
 	Requests: queueRequests,
 	make:     newQueue,
+	actions:  always(updates),
 }
 
 // queueRequests is enough to take the jobs there are by default, and to find none

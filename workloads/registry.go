@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
@@ -17,6 +18,8 @@ type Info struct {
 	Clients, Requests int
 
 	make func(p txnproto.Params, clients int) (txnproto.Workload, error)
+	// actions returns all that the transactions may do. It is nil if that is unknown, as for SQL and for other modules.
+	actions func(p txnproto.Params) param.Actions
 }
 
 var registered = registry.New[Info](registry.Workload)
@@ -37,7 +40,7 @@ func Workloads() []Info { return registered.All() }
 // A parameter that has the name of a workload flag, such as keys, is set by that flag, and must accept the same
 // kind of value.
 func Register(info Info, create func(p txnproto.Params, clients int) (txnproto.Workload, error)) {
-	info.make = create
+	info.make, info.actions = create, nil
 	registered.Add(info.Name, info)
 }
 

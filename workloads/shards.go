@@ -3,6 +3,7 @@ package workloads
 import (
 	"slices"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -41,6 +42,7 @@ func remoteParam(fractionOf string) txnproto.Param {
 		Name: "remote", Kind: txnproto.ParamFloat, Default: "1", Min: 0, Max: 1, Alternatives: []string{"0.1", "1"},
 		Requires: txnproto.ParamCondition{Param: "txn-shards", Value: "1", Above: true},
 		Help:     "fraction of " + fractionOf + "; the rest use only the client's home shard",
+		Needs:    []*txnproto.ParamNeed{param.SeveralShards},
 	}
 }
 

@@ -24,7 +24,8 @@ var smallBankInfo = Info{
 		homeParams(),
 		[]txnproto.Param{variantParam("the amounts, balances and Amalgamate of BenchBase")},
 	),
-	make: newSmallBank,
+	make:    newSmallBank,
+	actions: always(updates),
 }
 
 // smallBank is the benchmark of Alomari, Cahill, Fekete and Röhm ("The cost of

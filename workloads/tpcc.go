@@ -3,6 +3,7 @@ package workloads
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -13,13 +14,22 @@ var tpccInfo = Info{
 	Params: []txnproto.Param{
 		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Alternatives: []string{"1", "16"}, Help: "number of warehouses; each has 10 districts, 30,000 customers and 100,000 stock rows on one shard"},
 		transactionsParam(tpccMix, ""),
-		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Alternatives: []string{"0", "0.1"}, Help: "fraction of order lines supplied by a remote warehouse"},
-		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "fraction of payments by a customer of a remote warehouse"},
+		{
+			Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Alternatives: []string{"0", "0.1"},
+			Help:  "fraction of order lines supplied by a remote warehouse",
+			Needs: []*txnproto.ParamNeed{param.Not("warehouses", "1"), needsTransaction(tpccNames, classNewOrder)},
+		},
+		{
+			Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1,
+			Help:  "fraction of payments by a customer of a remote warehouse",
+			Needs: []*txnproto.ParamNeed{param.Not("warehouses", "1"), needsTransaction(tpccNames, classPayment)},
+		},
 		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only the think time; standard = the keying and think times of clause 5.2.5"},
 		valueBytesParam(100),
 		variantParam("the terminals of a warehouse divide its districts, as in BenchBase; "+dbx1000Help, variantDBx1000, variantBamboo),
 	},
-	make: newTPCC,
+	make:    newTPCC,
+	actions: always(updates | param.Scans | param.InsertsOrDeletes),
 }
 
 // The five transactions.

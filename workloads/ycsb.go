@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -21,11 +22,13 @@ var ycsbInfo = Info{
 			keysParam(100_000, rng.MaxKeys),
 			{
 				Name: "ops", Kind: txnproto.ParamInt, Default: "10", Min: 1, Max: maxOps,
-				Help: "operations per transaction, on distinct keys (YCSB itself uses 1); a read-modify-write counts as one",
+				Help:  "operations per transaction, on distinct keys (YCSB itself uses 1); a read-modify-write counts as one",
+				Needs: []*txnproto.ParamNeed{needsInheritedOps},
 			},
 			{
 				Name: "mix", Kind: txnproto.ParamChoice, Default: customMix, Choices: []string{customMix, "a", "b", "c", "d", "e", "f"},
-				Help: "operation mix: a YCSB core workload, or custom for the given fractions (by default 50% read, 50% read-modify-write)",
+				Help:  "operation mix: a YCSB core workload, or custom for the given fractions (by default 50% read, 50% read-modify-write)",
+				Needs: []*txnproto.ParamNeed{needsInheritedShares},
 			},
 		},
 		shareParams(),
@@ -35,14 +38,27 @@ var ycsbInfo = Info{
 		}},
 		keyParams("uniform"),
 		[]txnproto.Param{
-			{Name: "scan-length-min", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1e6, Help: "minimum scan length, in keys"},
-			{Name: "scan-length-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e6, Help: "maximum scan length, in keys"},
-			{Name: "scan-lengths", Kind: txnproto.ParamChoice, Default: "uniform", Choices: []string{"uniform", "zipfian"}, Help: "scan length distribution; zipfian favours short scans"},
+			{
+				Name: "scan-length-min", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1e6,
+				Help:  "minimum scan length, in keys",
+				Needs: []*txnproto.ParamNeed{needsScans},
+			},
+			{
+				Name: "scan-length-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e6,
+				Help:  "maximum scan length, in keys",
+				Needs: []*txnproto.ParamNeed{needsScans},
+			},
+			{
+				Name: "scan-lengths", Kind: txnproto.ParamChoice, Default: "uniform", Choices: []string{"uniform", "zipfian"},
+				Help:  "scan length distribution; zipfian favours short scans",
+				Needs: []*txnproto.ParamNeed{needsScans, needsScanLengths},
+			},
 			valueBytesParam(1000),
 			opThinkParam("0s"),
 			{
 				Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesLast, writesAtomic},
-				Help: "write order: in-turn = interleaved with reads; last = after all reads, so a read-modify-write needs a lock upgrade; " + writesAtomicHelp,
+				Help:  "write order: in-turn = interleaved with reads; last = after all reads, so a read-modify-write needs a lock upgrade; " + writesAtomicHelp,
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
 			},
 			{
 				Name: "write-think", Kind: txnproto.ParamString, Dist: true, Default: "0s",
@@ -56,17 +72,19 @@ var ycsbInfo = Info{
 			},
 			{
 				Name: "order", Kind: txnproto.ParamChoice, Default: orderDrawn, Choices: []string{orderDrawn, orderByKey},
-				Help: "operation order: drawn = random; by-key = key order, which prevents lock-order deadlocks",
+				Help:  "operation order: drawn = random; by-key = key order, which prevents lock-order deadlocks",
+				Needs: []*txnproto.ParamNeed{needsSeveralOps},
 			},
-			txnShardsParam("shards per transaction (at most all), starting with the client's home shard; keys are drawn per shard; 0 = draw from all keys"),
+			needing(txnShardsParam("shards per transaction (at most all), starting with the client's home shard; keys are drawn per shard; 0 = draw from all keys"), param.SeveralShards),
 			remoteParam("multi-shard transactions"),
-			waitParam("block"),
+			needing(waitParam("block"), param.Conflicts),
 			{Name: "undo", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that roll back to a savepoint once and repeat their second half"},
 			{Name: "rollback", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that end in an application rollback instead of a commit"},
 		},
 		homeParams(),
 	),
-	make: newYCSB,
+	make:    newYCSB,
+	actions: ycsbActions,
 }
 
 // When a transaction writes.
@@ -83,7 +101,8 @@ func shareParams() []txnproto.Param {
 	for i, k := range shareKinds {
 		out[i] = txnproto.Param{
 			Name: k.String(), Kind: txnproto.ParamString, Default: "",
-			Help: "fraction of operations (0 to 1) that " + shareHelp[k],
+			Help:  "fraction of operations (0 to 1) that " + shareHelp[k],
+			Needs: []*txnproto.ParamNeed{needsInheritedShares},
 		}
 	}
 	return out

@@ -319,40 +319,24 @@ func (s *Spec) gives(r *Run, c Change) bool {
 type parameter struct {
 	param.Param
 	change Change // its current value
-	active bool   // its requirement is met
+	active bool   // its Requires is met; Needs do not count, because a stored analysis must keep its alternatives
 }
 
 // parametersOf returns the parameters of r that have no setting of their own.
 func parametersOf(r *Run) (all []parameter) {
-	add := func(setting, prefix string, declared []param.Param, values map[string]string) {
-		valueOf := func(d *param.Param) string { return d.Canonical(cmp.Or(values[prefix+d.Name], d.Default)) }
-		for _, d := range declared {
-			p := parameter{d, Change{setting, prefix + d.Name, valueOf(&d)}, true}
-			if other := param.Find(declared, d.Requires.Param); other != nil {
-				p.active = meets(d.Requires, valueOf(other))
-			}
-			if prefix == "" && isHomeParam(d.Name) {
+	for _, o := range paramOwnersOf(r) {
+		c := o.context()
+		for _, d := range o.declared {
+			p := parameter{d, Change{o.setting, o.prefix + d.Name, c.Value(d.Name)}, param.Unmet(&param.Param{Requires: d.Requires}, c) == nil}
+			if o.prefix == "" && isHomeParam(d.Name) {
 				p.active, p.change.Value = r.hasHomes(), cmp.Or(p.change.Value, "0")
 			}
-			if prefix != "" || !shorthands[d.Name] {
+			if o.prefix != "" || !shorthands[d.Name] {
 				all = append(all, p)
 			}
 		}
 	}
-	add("workload-param", "", workloadParams(r.Workload), r.WorkloadParam)
-	for _, owner := range r.Policies().Owners() {
-		add("param", owner.Name+".", owner.Params, r.Param)
-	}
 	return all
-}
-
-func meets(c param.Condition, value string) bool {
-	if !c.Above {
-		return value == c.Value
-	}
-	x, _ := quantity.Parse(value, false)
-	bound, _ := quantity.Parse(c.Value, false)
-	return x.Size > bound.Size
 }
 
 func (p *parameter) alternative(value string) Alternative {

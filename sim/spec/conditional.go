@@ -237,6 +237,7 @@ func (w *sweep) expandConditional(all conditionals) ([]Run, error) {
 		for _, err := range (usage{supplied, w.runs}).unused() {
 			w.notes.addf("%s: ignoring %v", conditionalName, err)
 		}
+		w.notes.add(usage{supplied, w.runs}.paramNotes()...)
 	}
 	return w.runs, nil
 }

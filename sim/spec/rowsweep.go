@@ -72,6 +72,9 @@ func (s *rowSweep) expandOwn() error {
 		for _, err := range (usage{row.given, runs}).unused() {
 			return row.errorIn(err)
 		}
+		for _, text := range (usage{row.given, runs}).paramNotes() {
+			s.notes.add("in the row " + row.name + ", " + text)
+		}
 		for j := range runs {
 			command := runs[j].Command()
 			if _, taken := s.rowOf[command]; !taken {

@@ -33,6 +33,9 @@ func init() {
 			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
 			Deprecated: "use --commit",
 			Help:       "sets the commit protocol for calvin runs only",
+			Needs: []*txnproto.ParamNeed{{
+				On: "logic", Want: "logic client", Met: func(c *txnproto.ParamContext) bool { return c.Setting("logic") != "node" },
+			}},
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newCalvin(h, p.Duration("epoch"), locktable.Mode(p.Choice("locks")))

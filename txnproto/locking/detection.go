@@ -95,24 +95,29 @@ var detectionParams = []txnproto.Param{
 		Alternatives: []string{"immediate", "interval", "wait", "probe"}, // with off, a deadlock lasts forever
 		Help: "deadlock detection: immediate (on every lock wait, with a central detector across shards, as in TiDB), " +
 			"interval (periodic), wait (after detect-after), probe (on every lock wait, with edge chasing across shards) or off",
+		Needs: []*txnproto.ParamNeed{param.Conflicts},
 	},
 	{
 		Name: "detect-interval", Kind: txnproto.ParamDuration, Default: "100ms",
 		Requires: txnproto.ParamCondition{Param: "detect", Value: "interval"},
 		Help:     "time between deadlock checks",
+		Needs:    []*txnproto.ParamNeed{param.Conflicts},
 	},
 	{
 		Name: "detect-after", Kind: txnproto.ParamDuration, Default: "100ms",
 		Requires: txnproto.ParamCondition{Param: "detect", Value: "wait"},
 		Help:     "lock wait time before a deadlock check",
+		Needs:    []*txnproto.ParamNeed{param.Conflicts},
 	},
 	{
 		Name: lockTimeoutName, Kind: txnproto.ParamDuration, Default: "0s", UnlimitedAtZero: true,
-		Help: "abort a transaction after a lock wait this long; 0s = no timeout",
+		Help:  "abort a transaction after a lock wait this long; 0s = no timeout",
+		Needs: []*txnproto.ParamNeed{param.Conflicts},
 	},
 	{
 		Name: "victim", Kind: txnproto.ParamChoice, Default: "youngest", Choices: victimNames,
-		Help: "deadlock victim selection among the transactions of the lowest priority; spare-hit picks the transaction that has been a victim least often",
+		Help:  "deadlock victim selection among the transactions of the lowest priority; spare-hit picks the transaction that has been a victim least often",
+		Needs: []*txnproto.ParamNeed{param.Not("detect", "off"), param.Conflicts},
 	},
 }
 

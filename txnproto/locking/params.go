@@ -1,6 +1,9 @@
 package locking
 
-import "interleave/txnproto"
+import (
+	"interleave/internal/base/param"
+	"interleave/txnproto"
+)
 
 const family = txnproto.FamilyLocking
 
@@ -8,7 +11,8 @@ const family = txnproto.FamilyLocking
 var lockParams = []txnproto.Param{
 	{
 		Name: "update-lock", Kind: txnproto.ParamChoice, Default: "x", Choices: []string{"x", "u"},
-		Help: "lock mode of a read for update: x (exclusive) or u (update lock, compatible with shared locks)",
+		Help:  "lock mode of a read for update: x (exclusive) or u (update lock, compatible with shared locks)",
+		Needs: []*txnproto.ParamNeed{param.Doing(param.LockingReads, "a workload that reads for update")},
 	},
 	{
 		Name: "granularity", Kind: txnproto.ParamChoice, Default: "row", Choices: []string{"row", "table", "auto"},
@@ -22,7 +26,8 @@ var lockParams = []txnproto.Param{
 	},
 	{
 		Name: "savepoint-locks", Kind: txnproto.ParamChoice, Default: "release", Choices: []string{"release", "keep"},
-		Help: "on rollback to a savepoint, release the locks acquired since (as PostgreSQL does) or keep them (as InnoDB does)",
+		Help:  "on rollback to a savepoint, release the locks acquired since (as PostgreSQL does) or keep them (as InnoDB does)",
+		Needs: []*txnproto.ParamNeed{param.Doing(param.Savepoints, "a workload with savepoints, such as ycsb with undo")},
 	},
 }
 

@@ -15,7 +15,8 @@ func init() {
 		Source: "Gray, Reuter 1993 ch. 7",
 		Params: []txnproto.Param{{
 			Name: lockTimeoutName, Kind: txnproto.ParamDuration, Default: "50ms",
-			Help: "abort a transaction after a lock wait this long; 0s = abort as soon as it waits",
+			Help:  "abort a transaction after a lock wait this long; 0s = abort as soon as it waits",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		}},
 	}, func(_ *lockmgr.Manager, p txnproto.Params) lockmgr.Policy {
 		return timeout{limit: p.Duration("lock-timeout")}

@@ -1,6 +1,7 @@
 package locking
 
 import (
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/lockmgr"
 )
@@ -15,6 +16,7 @@ func init() {
 			Name: "queue", Kind: txnproto.ParamChoice, Default: "fifo", Choices: []string{"fifo", "youngest", "youngest-guarded"},
 			Help: "order of a lock's waiters: fifo (a requester also dies for an older waiter), youngest (youngest first, so only holders count, as in DBx1000) " +
 				"or youngest-guarded (the same, but a reader that would pass a waiter dies if any holder is older, as in Bamboo's testbed)",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		}},
 		Departures: []txnproto.Departure{{
 			Text:    "also aborts if an older transaction waits, unlike DBx1000",

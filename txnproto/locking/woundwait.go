@@ -1,6 +1,7 @@
 package locking
 
 import (
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/lockmgr"
 )
@@ -13,7 +14,8 @@ func init() {
 		Draws:  txnproto.DrawsFirst, Priorities: true,
 		Params: []txnproto.Param{{
 			Name: "queue", Kind: txnproto.ParamChoice, Default: "age", Choices: []string{"age", "fifo"},
-			Help: "order of a lock's waiters: age (oldest first; only holders are wounded) or fifo (a requester also wounds younger waiters ahead of it)",
+			Help:  "order of a lock's waiters: age (oldest first; only holders are wounded) or fifo (a requester also wounds younger waiters ahead of it)",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		}, {
 			Name: "timestamp", Kind: txnproto.ParamChoice, Default: "request", Choices: []string{"request", "attempt"},
 			Help: "when a transaction gets its timestamp: request (retries keep it, as in the paper) or attempt (a retry is younger and can starve, as in Bamboo's testbed)",

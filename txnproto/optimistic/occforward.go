@@ -1,6 +1,9 @@
 package optimistic
 
-import "interleave/txnproto"
+import (
+	"interleave/internal/base/param"
+	"interleave/txnproto"
+)
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
@@ -16,7 +19,8 @@ func init() {
 		Latches:    &txnproto.Latches{Access: true, Install: true},
 		Params: []txnproto.Param{{
 			Name: "policy", Kind: txnproto.ParamChoice, Default: "kill", Choices: []string{"kill", "abort"},
-			Help: "conflict resolution: kill (abort the active readers) or abort (abort the validating transaction)",
+			Help:  "conflict resolution: kill (abort the active readers) or abort (abort the validating transaction)",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newOCCForward(h, p.Choice("policy") == "kill")

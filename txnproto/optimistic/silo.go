@@ -1,6 +1,9 @@
 package optimistic
 
-import "interleave/txnproto"
+import (
+	"interleave/internal/base/param"
+	"interleave/txnproto"
+)
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
@@ -16,7 +19,8 @@ func init() {
 		Latches:    &txnproto.Latches{Access: true, Install: true},
 		Params: []txnproto.Param{{
 			Name: "node-keys", Kind: txnproto.ParamInt, Default: "16", Min: 1, Max: 1 << 20,
-			Help: "keys per index leaf, for phantom detection: an insert or delete aborts transactions that scanned the leaf",
+			Help:  "keys per index leaf, for phantom detection: an insert or delete aborts transactions that scanned the leaf",
+			Needs: []*txnproto.ParamNeed{param.Doing(param.InsertsOrDeletes, "a workload with inserts or deletes"), param.Doing(param.Scans, "a workload with scans")},
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newSilo(h, txnproto.Key(p.Int("node-keys")))

@@ -19,9 +19,21 @@ func init() {
 		}},
 		Latches: &txnproto.Latches{Access: true, Install: true},
 		Params: []txnproto.Param{
-			{Name: "raise-after", Kind: txnproto.ParamInt, Default: "8", Max: 1000, Help: "aborts of a request that do not count towards a higher priority"},
-			{Name: "raise-every", Kind: txnproto.ParamInt, Default: "3", Max: 1000, Help: "further aborts per priority level; 0 = fixed priorities"},
-			{Name: "max-priority", Kind: txnproto.ParamInt, Default: "15", Max: 255, Help: "highest priority that aborts can lead to"},
+			{
+				Name: "raise-after", Kind: txnproto.ParamInt, Default: "8", Max: 1000,
+				Help:  "aborts of a request that do not count towards a higher priority",
+				Needs: []*txnproto.ParamNeed{aboveZero("raise-every"), aboveZero("max-priority")},
+			},
+			{
+				Name: "raise-every", Kind: txnproto.ParamInt, Default: "3", Max: 1000,
+				Help:  "further aborts per priority level; 0 = fixed priorities",
+				Needs: []*txnproto.ParamNeed{aboveZero("max-priority")},
+			},
+			{
+				Name: "max-priority", Kind: txnproto.ParamInt, Default: "15", Max: 255,
+				Help:  "highest priority that aborts can lead to",
+				Needs: []*txnproto.ParamNeed{aboveZero("raise-every")},
+			},
 		},
 		RealTime:   true,
 		Priorities: true,
@@ -53,6 +65,11 @@ func (p policy) priority(tx *txnproto.Txn) txnproto.Priority {
 	}
 	raised := min(int(tx.Priority)+(aborts-p.raiseAfter)/p.raiseEvery, p.maxPriority)
 	return max(tx.Priority, txnproto.Priority(raised))
+}
+
+// aboveZero returns the need for a parameter without which no priority is ever raised.
+func aboveZero(name string) *txnproto.ParamNeed {
+	return &txnproto.ParamNeed{On: name, Want: name + " above 0", Met: func(c *txnproto.ParamContext) bool { return c.Value(name) != "0" }}
 }
 
 // controller runs Polaris on one shard.

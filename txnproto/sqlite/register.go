@@ -3,11 +3,18 @@ package sqlite
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 )
 
 // begins are how a transaction may begin, in the order of txnproto.DatabaseLock.
 var begins = []string{"deferred", "immediate", "exclusive"}
+
+// needsRetries holds if a busy lock may be tried again. With a rollback journal, a commit waits for readers even without
+// a timeout, and a script can set a timeout of its own.
+var needsRetries = &param.Need{On: "busy_timeout", Want: "busy_timeout above 0s, or journal_mode=delete", Met: func(c *param.Context) bool {
+	return c.Value("busy_timeout") != "0s" || c.Value("journal_mode") != "wal" || c.Actions()&param.SQL != 0
+}}
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
@@ -32,8 +39,8 @@ func init() {
 			},
 			{
 				Name: "busy-sleep", Kind: txnproto.ParamDuration, Default: "1ms", Min: float64(time.Microsecond), Max: float64(time.Minute), Assumption: true,
-				Requires: txnproto.ParamCondition{Param: "busy_timeout", Value: "0s", Above: true},
-				Help:     "first sleep before a busy lock is retried; later ones grow to 100 times this, as in SQLite's default busy handler",
+				Needs: []*txnproto.ParamNeed{needsRetries},
+				Help:  "first sleep before a busy lock is retried; later ones grow to 100 times this, as in SQLite's default busy handler",
 			},
 		},
 		Versioning:    txnproto.VersionByCommit,

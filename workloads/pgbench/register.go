@@ -33,6 +33,8 @@ package pgbench
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"interleave/internal/sql/sqlpack"
 	"interleave/txnproto"
@@ -58,7 +60,11 @@ func init() {
 		Params: []txnproto.Param{
 			{Name: ScriptsName, Kind: txnproto.ParamString, Default: "tpcb-like", Help: "scripts with optional weights, such as transfer.sql@3+report.sql@1"},
 			{Name: SchemaName, Kind: txnproto.ParamString, Default: own, Help: "SQL file that creates and loads the tables; pgbench = the tables of pgbench -i"},
-			{Name: "scale", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1_000_000, Help: "scale factor (:scale); the pgbench schema has this many branches of 100,000 accounts"},
+			{
+				Name: "scale", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1_000_000,
+				Help:  "scale factor (:scale); the pgbench schema has this many branches of 100,000 accounts",
+				Needs: []*txnproto.ParamNeed{needsScale},
+			},
 			{Name: "holds", Kind: txnproto.ParamString, Default: none, Help: "invariant: a query that must return true after the run, such as 'select sum(balance) = 3000 from accounts'"},
 			{Name: StartName, Kind: txnproto.ParamString, Default: sql.DefaultStart, Help: "date and time at which now() starts, in UTC"},
 			{Name: FilesName, Kind: txnproto.ParamString, Default: none, Help: "contents of the script and schema files; set automatically"},
@@ -66,6 +72,16 @@ func init() {
 		},
 	}, create)
 }
+
+// needsScale holds unless the schema and all scripts are the user's, and none of them has the variable.
+var needsScale = &txnproto.ParamNeed{Want: "a script or a schema that uses :scale", Met: func(c *txnproto.ParamContext) bool {
+	texts := Unpack(c.Value(FilesName))
+	scripts, err := FindFiles(c.Value(ScriptsName), func(name string) bool { return texts[name] != "" })
+	mayUse := func(f File) bool {
+		return texts[f.Name] == "" || strings.Contains(strings.ToLower(texts[f.Name]), "scale")
+	}
+	return err != nil || mayUse(File{Name: c.Value(SchemaName)}) || slices.ContainsFunc(scripts, mayUse)
+}}
 
 func create(p txnproto.Params, _ int) (txnproto.Workload, error) {
 	texts := Unpack(p.String(FilesName))

@@ -12,6 +12,7 @@ func Granting() Param {
 		Name: string(registry.Granting), Kind: Choice, Default: "fifo", Choices: []string{"fifo", "age", "most-blocking"},
 		Help: "which waiter gets a released lock: fifo (the first to ask), age (the oldest request) " +
 			"or most-blocking (the one for which the most transactions wait)",
+		Needs:           []*Need{Conflicts},
 		selectsGranting: true,
 	}
 }

@@ -34,6 +34,8 @@ type Param struct {
 	MinOpen, MaxOpen bool      // Min or Max, respectively, is an exclusive bound (Float only)
 	Requires         Condition // the parameter has an effect only if this holds; the zero value always holds
 	Deprecated       string    // if not empty, the parameter is deprecated, and this says what to use instead
+	// Needs has further conditions for the parameter to have an effect. Unlike Requires, they are not part of its help.
+	Needs []*Need
 	// Alternatives are the plausible values that simulate sensitivity tries. If it is nil, a protocol's parameter
 	// gets every choice, or a quarter and four times its default; a workload's parameter stays fixed.
 	Alternatives []string

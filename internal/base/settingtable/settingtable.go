@@ -23,6 +23,9 @@
 //     may time out on it.
 //   - If only the finished run can tell that the setting had no effect, add a rule to
 //     internal/analysis/diagnosis/ignored.go, which gives the run a note.
+//
+// A parameter of a protocol or a workload declares its conditions in Param.Requires and Param.Needs. If the same test
+// cannot guess a value that has an effect, add one to paramCases in sim/parameffects_test.go.
 package settingtable
 
 import (

@@ -29,25 +29,30 @@ import (
 const opportunistic = "opportunistic"
 
 func init() {
+	interval := replica.Interval("resolver-interval", "40ms", "interval at which a shard exchanges its dependencies and resolves deadlocks")
+	interval.Needs = append(interval.Needs, replica.NeedsRegions)
 	txnproto.Register(replica.Declare(txnproto.Protocol{
 		Name:   "detock",
 		Help:   "Detock: as slog, but without a global order; every region resolves the deadlocks of multi-home transactions in the same way, without aborts",
 		Source: "Nguyen, Miller, Abadi 2023",
 		Params: []txnproto.Param{
-			replica.Interval("resolver-interval", "40ms", "interval at which a shard exchanges its dependencies and resolves deadlocks"),
+			interval,
 			{
 				Name: "ordering", Kind: txnproto.ParamChoice, Default: opportunistic, Choices: []string{opportunistic, "arrival"},
-				Help: "when homes log a multi-home transaction: opportunistic = they hold it until it should have reached the farthest of them; arrival = at once",
+				Help:  "when homes log a multi-home transaction: opportunistic = they hold it until it should have reached the farthest of them; arrival = at once",
+				Needs: []*txnproto.ParamNeed{replica.NeedsRegions},
 			},
 			{
 				Name: "overshoot", Kind: txnproto.ParamDuration, Default: "2ms", Max: float64(10 * time.Second),
 				Requires: txnproto.ParamCondition{Param: "ordering", Value: opportunistic},
 				Help:     "margin that is added to the estimated delay to the farthest home",
+				Needs:    []*txnproto.ParamNeed{replica.NeedsRegions},
 			},
 			{
 				Name: "probe-interval", Kind: txnproto.ParamDuration, Default: "200ms",
 				Requires: txnproto.ParamCondition{Param: "ordering", Value: opportunistic},
 				Help:     "shortest interval between two measurements of the delays to the regions",
+				Needs:    []*txnproto.ParamNeed{replica.NeedsRegions},
 			},
 		},
 		NewReplica: newShard,

@@ -24,7 +24,8 @@ func Declare(p txnproto.Protocol) *txnproto.Protocol {
 		Interval("epoch", "5ms", "interval over which a shard batches transactions for its region's log"),
 		{
 			Name: "lookup", Kind: txnproto.ParamDuration, Default: "1ms", Max: float64(longestInterval),
-			Help: "interval over which a shard batches its lookups of the homes of other partitions' rows; 0s = every shard knows all homes",
+			Help:  "interval over which a shard batches its lookups of the homes of other partitions' rows; 0s = every shard knows all homes",
+			Needs: []*txnproto.ParamNeed{NeedsRegions},
 		},
 	}, p.Params)
 	p.Departures = slices.Concat(p.Departures, Departures, []txnproto.Departure{{
@@ -41,6 +42,11 @@ func Declare(p txnproto.Protocol) *txnproto.Protocol {
 // DesignOf returns a design with the parameters that Declare adds.
 func DesignOf(p txnproto.Params) Design {
 	return Design{Epoch: p.Duration("epoch"), Lookup: p.Duration("lookup")}
+}
+
+// NeedsRegions is the need of a parameter that matters only if rows have different home regions.
+var NeedsRegions = &txnproto.ParamNeed{
+	On: "network", Want: "several regions", Met: func(c *txnproto.ParamContext) bool { return c.Zones > 1 },
 }
 
 const longestInterval = 10 * time.Second

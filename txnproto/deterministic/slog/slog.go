@@ -29,12 +29,14 @@ import (
 )
 
 func init() {
+	epoch := replica.Interval("multi-home-epoch", "5ms", "interval over which a shard batches multi-home transactions for the global order")
+	epoch.Needs = append(epoch.Needs, replica.NeedsRegions)
 	txnproto.Register(replica.Declare(txnproto.Protocol{
 		Name:           "slog",
 		Help:           "SLOG: every region executes all transactions from the logs of the rows' home regions; only multi-home transactions need a global order",
 		Source:         "Ren, Li, Abadi 2019",
 		OrdersGlobally: true,
-		Params:         []txnproto.Param{replica.Interval("multi-home-epoch", "5ms", "interval over which a shard batches multi-home transactions for the global order")},
+		Params:         []txnproto.Param{epoch},
 		NewReplica:     newShard,
 	}))
 }

@@ -3,6 +3,7 @@ package cockroach
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -26,7 +27,11 @@ func init() {
 				Requires: txnproto.ParamCondition{Param: "one-phase", Value: "false"},
 				Help:     "answer a write before its intent is replicated",
 			},
-			{Name: "parallel-commit", Kind: txnproto.ParamBool, Default: "true", Help: "replicate the transaction record while writes are in flight"},
+			{
+				Name: "parallel-commit", Kind: txnproto.ParamBool, Default: "true",
+				Help:  "replicate the transaction record while writes are in flight",
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
+			},
 			{Name: "push-delay", Kind: txnproto.ParamDuration, Default: "100ms", Help: "lock wait after which the holder is pushed, to detect a deadlock or a dead gateway"},
 			{
 				Name: "txn-expiry", Kind: txnproto.ParamDuration, Default: "5s", Min: float64(time.Millisecond), Max: float64(time.Minute),

@@ -3,6 +3,7 @@ package foundationdb
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -17,6 +18,8 @@ var (
 	})
 	recoveries = txnproto.RegisterCounter(txnproto.Counter{Name: "recoveries", Help: "epochs that were started", Gauge: true, Diagnostic: true})
 )
+
+var needsZones = &param.Need{On: "network", Want: "a network of several zones", Met: func(c *param.Context) bool { return c.Zones > 1 }}
 
 func init() {
 	count := func(name, byDefault, help string) txnproto.Param {
@@ -35,7 +38,11 @@ func init() {
 			count("commit-proxies", "3", "number of commit proxies"),
 			count("resolvers", "1", "number of resolvers"),
 			count("logs", "3", "number of log servers; each has all mutations"),
-			{Name: "spread-logs", Kind: txnproto.ParamBool, Default: "true", Assumption: true, Help: "place the log servers in different zones, not all in the first"},
+			{
+				Name: "spread-logs", Kind: txnproto.ParamBool, Default: "true", Assumption: true,
+				Help:  "place the log servers in different zones, not all in the first",
+				Needs: []*txnproto.ParamNeed{needsZones, param.Not("logs", "1")},
+			},
 			interval("read-batch", "shortest interval between two batches of read versions"),
 			interval("commit-batch", "shortest interval between a proxy's batches of commits; an idle proxy waits half of it"),
 			{

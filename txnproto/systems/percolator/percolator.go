@@ -3,6 +3,7 @@ package percolator
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -40,23 +41,37 @@ func init() {
 // params returns the parameters with the given defaults. extensions is that of TiDB's three modes.
 func params(extensions, asyncLimit, lockTTL string) []txnproto.Param {
 	return []txnproto.Param{
-		{Name: paramPessimistic, Kind: txnproto.ParamBool, Default: extensions, Help: "writes and locking reads lock their rows when they execute"},
+		{
+			Name: paramPessimistic, Kind: txnproto.ParamBool, Default: extensions,
+			Help:  "writes and locking reads lock their rows when they execute",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
+		},
 		{
 			Name: paramStatementRetry, Kind: txnproto.ParamBool, Default: "true",
 			Requires: txnproto.ParamCondition{Param: paramPessimistic, Value: "true"},
 			Help: "after a write conflict, retry the statement on the latest version instead of aborting; " +
 				"a transaction that also has plain reads then gets read committed, not snapshot isolation",
 		},
-		{Name: paramAsyncCommit, Kind: txnproto.ParamBool, Default: extensions, Help: "a transaction is committed once all its prewrites are durable"},
+		{
+			Name: paramAsyncCommit, Kind: txnproto.ParamBool, Default: extensions,
+			Help:  "a transaction is committed once all its prewrites are durable",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
+		},
 		{
 			Name: paramAsyncLimit, Kind: txnproto.ParamInt, Default: asyncLimit, Max: 1e6, UnlimitedAtZero: true,
 			Requires: txnproto.ParamCondition{Param: paramAsyncCommit, Value: "true"},
 			Help:     "a transaction that writes or locks more keys uses two-phase commit; 0 = no limit",
+			Needs:    []*txnproto.ParamNeed{param.Conflicts},
 		},
-		{Name: paramOnePhase, Kind: txnproto.ParamBool, Default: extensions, Help: "a transaction that writes to one shard commits in its prewrite"},
+		{
+			Name: paramOnePhase, Kind: txnproto.ParamBool, Default: extensions,
+			Help:  "a transaction that writes to one shard commits in its prewrite",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
+		},
 		{
 			Name: paramLockTTL, Kind: txnproto.ParamDuration, Default: lockTTL, Min: float64(time.Millisecond), Max: float64(20 * time.Second),
-			Help: "time without a heartbeat after which others may roll back a transaction's locks",
+			Help:  "time without a heartbeat after which others may roll back a transaction's locks",
+			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		},
 	}
 }

@@ -3,6 +3,7 @@ package spanner
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -48,7 +49,8 @@ var params = []txnproto.Param{
 	},
 	{
 		Name: "read-for-update", Kind: txnproto.ParamChoice, Default: "shared", Choices: []string{"shared", "exclusive"},
-		Help: "lock mode of a read that precedes a write: shared (upgraded at commit, as in the paper) or exclusive",
+		Help:  "lock mode of a read that precedes a write: shared (upgraded at commit, as in the paper) or exclusive",
+		Needs: []*txnproto.ParamNeed{param.Doing(param.LockingReads, "a workload that reads for update")},
 	},
 	{
 		Name: "blind-writes", Kind: txnproto.ParamChoice, Default: "shared", Choices: []string{"shared", "exclusive"},

@@ -3,6 +3,7 @@ package innodb
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/locking"
 	"interleave/txnproto/snapshot/internal/mvcc"
@@ -22,6 +23,11 @@ var (
 		"repeatable-read": txnproto.RepeatableRead, "serializable": txnproto.Serializable,
 	}
 )
+
+// needsSnapshots holds if a transaction may keep one snapshot. A script can choose its own level.
+var needsSnapshots = &param.Need{On: isolationParam, Want: "repeatable-read or serializable", Met: func(c *param.Context) bool {
+	return levels[c.Value(isolationParam)] >= txnproto.RepeatableRead || c.Actions()&param.SQL != 0
+}}
 
 func isMySQL(p txnproto.Params) bool { return p.Choice(serverParam) != "mariadb" }
 
@@ -76,15 +82,18 @@ func init() {
 			},
 			{
 				Name: "innodb_lock_wait_timeout", Kind: txnproto.ParamDuration, Default: "50s",
-				Help: "fail a statement after a lock wait this long",
+				Help:  "fail a statement after a lock wait this long",
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
 			},
 			{
 				Name: "innodb_rollback_on_timeout", Kind: txnproto.ParamBool, Default: "false",
-				Help: "roll back the whole transaction on a lock wait timeout",
+				Help:  "roll back the whole transaction on a lock wait timeout",
+				Needs: []*txnproto.ParamNeed{param.Doing(param.SQL, "workload sql")},
 			},
 			{
 				Name: snapshotParam, Kind: txnproto.ParamBool, Default: "true",
-				Help: "roll back a transaction that locks a row modified since its snapshot, as MariaDB does since 11.6.2; always false for MySQL",
+				Help:  "roll back a transaction that locks a row modified since its snapshot, as MariaDB does since 11.6.2; always false for MySQL",
+				Needs: []*txnproto.ParamNeed{param.Not(serverParam, "mysql"), param.Not(serverParam, "mysql8"), needsSnapshots, param.Conflicts},
 			},
 			{
 				Name: serverParam, Kind: txnproto.ParamChoice, Default: "mariadb", Choices: []string{"mariadb", "mysql", "mysql8"},
@@ -93,7 +102,8 @@ func init() {
 			},
 			{
 				Name: "purge-delay", Kind: txnproto.ParamDuration, Default: "500µs", Min: 1, Max: float64(time.Hour), Assumption: true,
-				Help: "minimum time from the commit of a delete until its record is purged, and can no longer be locked",
+				Help:  "minimum time from the commit of a delete until its record is purged, and can no longer be locked",
+				Needs: []*txnproto.ParamNeed{param.Doing(param.InsertsOrDeletes, "a workload with inserts or deletes")},
 			},
 		},
 		Reads: txnproto.ReadsLocked,

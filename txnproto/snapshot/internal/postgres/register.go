@@ -3,6 +3,7 @@ package postgres
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/locking"
 	"interleave/txnproto/snapshot/internal/mvcc"
@@ -60,23 +61,28 @@ func init() {
 			},
 			{
 				Name: "enable_indexscan", Kind: txnproto.ParamChoice, Default: "on", Choices: []string{"on", "off"},
-				Help: "SQL only: off scans every table sequentially, as PostgreSQL does with small tables after ANALYZE",
+				Help:  "SQL only: off scans every table sequentially, as PostgreSQL does with small tables after ANALYZE",
+				Needs: []*txnproto.ParamNeed{param.Doing(param.SQL, "workload sql")},
 			},
 			{
 				Name: "plan", Kind: txnproto.ParamChoice, Default: "assumed", Choices: []string{"assumed", "adverse"}, Assumption: true,
-				Help: "SQL only: adverse locks unordered rows in random order, and scans tables at serializable where PostgreSQL may",
+				Help:  "SQL only: adverse locks unordered rows in random order, and scans tables at serializable where PostgreSQL may",
+				Needs: []*txnproto.ParamNeed{param.Doing(param.SQL, "workload sql")},
 			},
 			{
 				Name: "deadlock_timeout", Kind: txnproto.ParamDuration, Default: "1s",
-				Help: "lock wait time before a deadlock check; SET overrides it for a session",
+				Help:  "lock wait time before a deadlock check; SET overrides it for a session",
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
 			},
 			{
 				Name: "lock_timeout", Kind: txnproto.ParamDuration, Default: "0s", UnlimitedAtZero: true,
-				Help: "fail a statement after it waits this long for one lock; 0s = no timeout; SET overrides it for a session",
+				Help:  "fail a statement after it waits this long for one lock; 0s = no timeout; SET overrides it for a session",
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
 			},
 			{
 				Name: wakeupParam, Kind: txnproto.ParamDuration, Default: "200µs", Max: float64(time.Second), Assumption: true,
-				Help: "median time in which each waiter moves to the new version of an updated row, while others can overtake it; 0s = waiters keep their order",
+				Help:  "median time in which each waiter moves to the new version of an updated row, while others can overtake it; 0s = waiters keep their order",
+				Needs: []*txnproto.ParamNeed{param.Conflicts},
 			},
 		},
 		Departures: []txnproto.Departure{{

@@ -1,0 +1,63 @@
+//go:build slow
+
+package sim_test
+
+import (
+	"slices"
+	"testing"
+
+	"interleave/internal/base/param"
+)
+
+// otherContexts returns the settings that may keep a parameter from having an effect: other workloads and clusters, and
+// other values of its owner's parameters.
+func (p paramProbe) otherContexts(all []paramProbe) []string {
+	contexts := []string{
+		"", p.context + " shards=1", "network=three-zones", "write-path=buffered", "logic=node", "classes=a:1:ops=2,rmw=1",
+		"mix=a", "mix=c", "mix=e", "mix=c logic=node", "mix=c workload-param=undo=1", "sql=testdata/seats.sql schema=testdata/seats-schema.sql",
+	}
+	if p.setting != "workload" {
+		contexts = append(contexts, "workload=bank", "workload=smallbank", "workload=tpcc", "workload=queue", "workload=hot-row",
+			"workload=two-transfers", "workload=cmsc624", seats, "param=journal_mode=wal write-path=buffered", "param=journal_mode=wal shards=3")
+	}
+	for _, other := range all {
+		if other.owner != p.owner || other.Name == p.Name {
+			continue
+		}
+		values := append([]string{other.to}, other.Choices...)
+		if other.Kind == param.Int || other.Kind == param.Float {
+			values = append(values, "0", "1")
+		}
+		for _, value := range values {
+			contexts = append(contexts, p.context+" "+p.assign(other.Name, value))
+		}
+	}
+	return contexts
+}
+
+// TestNoSettingIsIgnoredSilentlyOrRefusedWrongly checks the conditions that parameters declare. Wherever a note says that a
+// value has no effect, the run must be the same without it, and a sweep must be refused.
+func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
+	all, cache := paramProbes(), resultCache{}
+	for _, p := range slices.DeleteFunc(slices.Clone(all), func(p paramProbe) bool { return !param.IsConditional(&p.Param) }) {
+		t.Run(p.owner+"."+p.Name, func(t *testing.T) {
+			idle := 0
+			for _, context := range p.otherContexts(all) {
+				_, notes, err := p.expand(context + " " + p.assign(p.Name, p.to))
+				if err != nil || !p.isNamedIn(notes) || p.try(t, context, cache) != reported {
+					continue
+				}
+				idle++
+				if p.Default == "" { // there is no second value at hand
+					continue
+				}
+				if _, _, err := p.expand(context + " " + p.assign(p.Name, p.Default+","+p.to)); err == nil {
+					t.Errorf("a sweep is accepted with %q, although its runs cannot differ", context)
+				}
+			}
+			if idle == 0 && p.Needs != nil { // a workload may itself refuse a value whose Requires is not met
+				t.Error("its needs are met in every context: want one in otherContexts in which they are not")
+			}
+		})
+	}
+}
