@@ -5,17 +5,21 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/internal/render/changes"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/sim/programs"
+	"interleave/sim/spec"
 )
 
 // compareCommand implements simulate compare.
@@ -36,7 +40,8 @@ run --format json, a directory written by --out, or - for standard input.
 
 Runs are matched by their settings. Equal digests mean identical events. Other
 runs are compared on throughput, mean and p99 latency, abort rate, starvation
-and, with faults, availability. Classes and client zones are compared too.
+and, with faults, availability. Classes and client zones are compared too, and
+so is any metric that --metric, --tolerance or the spec of the runs names.
 
 A regression is a change for the worse that exceeds the tolerance and is
 statistically significant. The test uses each run's confidence intervals or,
@@ -78,6 +83,7 @@ func (cmd *compareCommand) parseArgs(c *cobra.Command, args []string) error {
 
 func (cmd *compareCommand) run(c *cobra.Command, args []string) error {
 	before, after := args[0], args[1]
+	cmd.noteUnused(cmd.env)
 	var report *regress.Report
 	var err error
 	switch first, second := programs.Is(before), programs.Is(after); {
@@ -110,16 +116,24 @@ func (cmd *compareCommand) compareResults(before, after string) (*regress.Report
 		r.Command = formerdefaults.PinnedCommand(r)
 	}
 	noteMixedSystems(cmd.env, slices.Concat(old, new))
-	return cmd.compare(before, after, old, new)
+	return cmd.compare(before, after, old, new, store.SpecIn(before), store.SpecIn(after))
 }
 
-// compare tests the results of the files or executables before and after.
-func (cmd *compareCommand) compare(before, after string, old, new []*reports.Result) (*regress.Report, error) {
-	if err := cmd.tolerance.Check(slices.Concat(old, new)); err != nil {
+// compare tests the results of the files or executables before and after. specs are those of the runs, or nil.
+func (cmd *compareCommand) compare(before, after string, old, new []*reports.Result, specs ...*spec.Spec) (*regress.Report, error) {
+	all := slices.Concat(old, new)
+	tolerance, err := cmd.criteria(all, specs...)
+	if err != nil {
+		return nil, err
+	}
+	if err := tolerance.Check(all); err != nil {
 		return nil, bad(err)
 	}
+	if text := changes.NotTested(tolerance.Undefined(all)); text != "" {
+		cmd.env.note(text)
+	}
 	old, new = formerdefaults.Explicit(old, new)
-	c, err := regress.Compare(old, new, cmd.tolerance.Tolerance)
+	c, err := regress.Compare(old, new, tolerance)
 	if err != nil {
 		return nil, badf("%s, %s: %w", before, after, err)
 	}
@@ -141,7 +155,7 @@ func (cmd *compareCommand) comparePrograms(ctx context.Context, before, after st
 	case err != nil:
 		return nil, bad(err)
 	}
-	c, err := cmd.compare(before, after, results[0], results[1])
+	c, err := cmd.compare(before, after, results[0], results[1], cmd.specOfPrograms())
 	if err != nil {
 		return nil, err
 	}
@@ -151,6 +165,24 @@ func (cmd *compareCommand) comparePrograms(ctx context.Context, before, after st
 	}
 	c.AddSpeed(regress.Speed(speed), shell.Join(command...))
 	return c, nil
+}
+
+// specOfPrograms returns a spec with the metric that the settings of two executables name, or nil. The executables have
+// accepted the settings, so any that this build does not know can be ignored.
+func (cmd *compareCommand) specOfPrograms() *spec.Spec {
+	var settings settingsFlags
+	flags := pflag.NewFlagSet("run", pflag.ContinueOnError)
+	flags.ParseErrorsAllowlist.UnknownFlags = true
+	flags.StringVar(&settings.file, "spec", "", "")
+	name := flags.String("metric", "", "")
+	if flags.Parse(cmd.settings) != nil {
+		return nil
+	}
+	if *name != "" {
+		settings = settingsFlags{given: []setting{{"metric", *name}}}
+	}
+	s, _ := settings.load(strings.NewReader(""))
+	return s
 }
 
 // showChanges prints the comparison and sets the exit code.

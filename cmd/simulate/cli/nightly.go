@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,7 +44,7 @@ baseline, and an improvement joins it once new seeds have confirmed it.
 
 A regression is a statistically significant change for the worse that exceeds
 the tolerance, as in simulate compare. It fails every night until it is undone,
-or --accept replaces the baseline.
+or --accept replaces the baseline. If the spec names a metric, it is tested too.
 
 If the spec gives no run length, pilot runs choose lengths that detect a loss
 near the tolerance, and later nights reuse them. Each night says how small a
@@ -76,7 +78,7 @@ much worse but the results cannot confirm it.`,
 
 func (cmd *nightlyCommand) run(c *cobra.Command, _ []string) error {
 	if cmd.accept != "" {
-		for _, name := range givenFlags(c, "spec", "defaults", "speed", "pairs", "budget", "jobs", "git", "tolerance", "exact", "format", "details") {
+		for _, name := range givenFlags(c, "spec", "defaults", "speed", "pairs", "budget", "jobs", "git", "tolerance", "metric", "exact", "format", "details") {
 			cmd.env.note("--" + name + " has no effect with --accept, which runs nothing")
 		}
 	}
@@ -106,11 +108,21 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	if cmd.spec == "" {
 		settings.given = nightlySettings
 	}
-	s, runs, errSpec := settings.expand(cmd.env, (*spec.Spec).Expand)
+	var refusal error // The job decides whether it counts, because the spec may be that of an earlier release.
+	s, runs, errSpec := settings.expand(cmd.env, func(s *spec.Spec) (runs []spec.Run, _ error) {
+		runs, refusal = s.Expand()
+		return runs, nil
+	})
+	tolerance, errMetric := cmd.criteria(nil, s)
 	executable, errExecutable := keptExecutable()
 	build, errBuild := buildID()
-	if err := errors.Join(errSpec, errExecutable, errBuild); err != nil {
+	if err := errors.Join(errSpec, errMetric, errExecutable, errBuild); err != nil {
 		return nightly.ReportFailure(cmd.dir, err)
+	}
+	cmd.noteUnused(cmd.env)
+	noteUnusedKeys(cmd.env, s)
+	if refusal == nil {
+		noteUnusedFiles(cmd.env, runs)
 	}
 	var benchmark []string
 	if cmd.speed != "" {
@@ -121,13 +133,21 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 		}
 	}
 	job := nightly.Job{
-		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
+		Dir: cmd.dir, Spec: s, Runs: runs, Refusal: refusal, Pool: workers,
 		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: cmd.env.program.invocation,
-		Tolerance: cmd.tolerance.Tolerance, Exact: cmd.exact, Budget: cmd.budget,
+		Tolerance: tolerance, Exact: cmd.exact, Budget: cmd.budget,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,
 	}
 	return job.Run(ctx)
+}
+
+// noteUnusedKeys names the keys of a spec that only describe the experiment, or shape the output of simulate run.
+func noteUnusedKeys(env *environment, s *spec.Spec) {
+	unused := slices.DeleteFunc(append([]string{"question", "source", "setup", "answer", "figures"}, layoutNames...), func(key string) bool { return s.Texts(key) == nil })
+	if len(unused) > 0 {
+		env.notef("these keys of the spec have no effect on a nightly job: %s", strings.Join(unused, ", "))
+	}
 }
 
 // reportFormat returns the form of the report that the flags select.

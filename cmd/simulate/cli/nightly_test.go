@@ -52,3 +52,47 @@ func TestNightlyDefaultsMatchTheScript(t *testing.T) {
 		t.Errorf("matrix.yaml differs from %v: %v, %v", nightlySettings, err, errFile)
 	}
 }
+
+// TestNoSettingIsIgnoredSilentlyByNightly covers the keys of a spec that are not settings of a run, which the test of
+// that name in package sim covers. Each must change what a night prints, or be named as having no effect.
+func TestNoSettingIsIgnoredSilentlyByNightly(t *testing.T) {
+	const unused = "no effect on a nightly job: "
+	cases := map[string]struct{ value, want string }{
+		"version":     {"0.4.0", "keep the defaults of version 0.4.0"},
+		"metric":      {"cross_zone_bytes", "Not tested, because no run has a value: cross_zone_bytes/commit."},
+		"together":    {"[keys, ops]\nkeys: [50, 60]\nops: [1, 2]", "2 runs"},
+		"rows":        {"[One = 2pl ops=1, Two = 2pl ops=2]", "2 runs"},
+		"conditional": {"protocol=2pl => jitter=0 retry=immediate", "conditional: ignoring jitter"},
+		"ycsb-file":   {"absent.properties", "absent.properties"},
+		"history":     {"h.jsonl", "not allowed in a nightly job"},
+		"data-dir":    {"raft", "data-dir"},
+
+		"question": {"Why?", unused}, "source": {"A paper", unused}, "setup": {"As there.", unused}, "answer": {"So.", unused},
+		"figures": {"latency", unused}, "x": {"clients", unused}, "panels": {"metric", unused}, "relative-to": {"2pl", unused},
+		"y-scale": {"log", unused}, "figure-width": {"100mm", unused},
+	}
+	night := func(t *testing.T, more string) string {
+		t.Chdir(t.TempDir())
+		const small = "protocol: 2pl\nreplication: none\ndistribution: uniform\nrequests: 10\nwarmup: 0s\n"
+		out, errs, _ := command(sim.Run, small+more, "nightly", "--spec", "-", "--details")
+		return strings.Join(strings.Fields(out+errs), " ")
+	}
+	plain := night(t, "")
+	for _, f := range spec.Fields() {
+		if !f.Outside {
+			continue
+		}
+		t.Run(f.Name, func(t *testing.T) {
+			c, covered := cases[f.Name]
+			if !covered {
+				t.Fatal("want a case that shows its effect on a night, or an entry in noteUnusedKeys")
+			}
+			if c.want == unused {
+				c.want += f.Name
+			}
+			if got := night(t, f.Name+": "+c.value); !strings.Contains(got, c.want) || strings.Contains(plain, c.want) {
+				t.Errorf("want %q with the key, and not without it:\n%s", c.want, got)
+			}
+		})
+	}
+}

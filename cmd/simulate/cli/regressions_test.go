@@ -75,7 +75,46 @@ func TestCompareNamesTheZoneThatLoses(t *testing.T) {
 	c.run("compare old new --tolerance 1000,throughput=30", exitFailed, ": throughput of zone:far")
 	c.run("compare old new --tolerance p99=300,zone:far.throughput=80,20", exitOK, "BELOW TOLERANCE")
 	c.run("compare old new --tolerance zone:near.p99=5", exitBadInput, "want one of all, zone:far, zone:hub")
-	c.run("compare old new --tolerance p50=5", exitBadInput, `tolerance: metric "p50" is not tested: want one of throughput,`)
+	c.run("compare old new --tolerance 1000,zone:far.p50=5", exitFailed, ": p50 latency of zone:far")
+	c.run("compare old new --tolerance window=5", exitBadInput, `tolerance: metric "window" only describes a run`)
+}
+
+func TestTheNamedMetricIsTested(t *testing.T) {
+	c := newComparisonCase(t)
+	// One request of each run stalls, which no usual metric shows.
+	record := func(out, stall string) {
+		c.write("s.sql", "\\set a random(1, 9)\nselect sold from seat where id = :a;\n\\sleep 20 ms\n"+
+			"update visits set n = n + 1 where id = 1 returning n \\gset\n\\if :n = 50\n\\sleep "+stall+" ms\n\\endif\n")
+		c.write(out+".json", c.run("run --spec tail.yaml --format json --out "+out, exitOK, ""))
+	}
+	c.write("schema.sql", "create table seat (id int primary key, sold int); create table visits (id int primary key, n int);\n"+
+		"insert into visits values (1, 0);")
+	c.write("tail.yaml", "sql: s.sql\nworkload: sql\nschema: schema.sql\nprotocol: 2pl\nclients: 1\nseed: 1..4\nrequests: 300\nwarmup: 0s\nmetric: p99.9\n")
+	record("old", "0")
+	c.run("nightly --spec tail.yaml", exitOK, "")
+	record("new", "100")
+	const finding = "REGRESSION 2pl: p99.9 latency"
+	c.run("nightly --spec tail.yaml", exitFailed, finding)
+	c.run("nightly --spec tail.yaml --metric p50 --tolerance p99.9=1000%", exitOK, "Added metrics: p50, p99.9.")
+	c.run("compare old new", exitFailed, finding)
+	c.run("compare old.json new.json", exitOK, "No statistically significant regression")
+	c.run("compare old.json new.json --metric p50,p99.9", exitFailed, finding)
+	c.run("compare old.json new.json --tolerance p99.9=50%", exitFailed, finding)
+	c.run("compare old.json new.json --metric p99.9 --tolerance p99.9=1000%", exitOK, "BELOW TOLERANCE")
+	c.run("compare old.json new.json --tolerance recovery=1%", exitOK, "Not tested, because no run has a value: recovery.")
+	for name, want := range map[string]string{
+		"p99,9": `metric: `, "window": "only describes a run", "long.p50": "names no class or zone", "recovery": "only in runs with faults",
+	} {
+		c.run("compare old new --metric "+name, exitBadInput, want)
+	}
+}
+
+func TestLostUpdatesAreCountedAsCycles(t *testing.T) {
+	c := newComparisonCase(t)
+	c.write("schema.sql", "create table purse (id int primary key, coins int); insert into purse values (0, 100);")
+	c.write("s.sql", "begin;\nselect coins from purse where id = 0 \\gset\nupdate purse set coins = :coins - 1 where id = 0;\ncommit;\n")
+	// Both clients read 100, so one update is lost, and the two transactions form one cycle.
+	c.run("run --protocol postgres --sql s.sql --schema schema.sql --clients 2 --per-client 1", exitOK, "lost-update (1 dependency cycle), which")
 }
 
 func TestCompareStatesTheClientLimitFirst(t *testing.T) {

@@ -83,7 +83,7 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 	}
 	if s.command != nil {
 		if name := s.command.Name(); name != "run" && name != "measure" && merged.Get("metric") != "" {
-			env.notef("the spec's metric has no effect on %s, only on run and report", name)
+			env.notef("the spec's metric has no effect on %s, only on run, report, compare and nightly", name)
 		}
 		noteOtherReadings(env, s.command, merged.Ambiguities())
 		noteLostPercent(env, metric.Threshold, merged.Texts("subject-to")...)

@@ -28,6 +28,7 @@ const (
 	NotComparable                       // the sides differ in their work or their guarantees, or the new one is unstable
 	GroupLoses                          // the total is significantly better, but a class or a zone is worse
 	TradeOff                            // significantly fewer requests starve, but they wait much longer
+	OneSided                            // not tested: the user has named a metric that only one side has
 )
 
 // A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if
@@ -307,7 +308,7 @@ func (c *Change) excludesZero() bool { return math.Abs(c.shift) > stats.Student9
 
 // coarse reports whether the metric may take only a few distinct values; see minTailSeeds.
 func (c *Change) coarse() bool {
-	return c.resolution != nil || c.secondary || c.inGroup() || c.Share && max(c.Old, c.New) < commonShare
+	return c.resolution != nil || c.secondary || c.named || c.inGroup() || c.Share && max(c.Old, c.New) < commonShare
 }
 
 // assess returns the assessment of the change.

@@ -235,30 +235,46 @@ func sameMeasurements(a, b *result.Result) bool {
 	return a.Committed == b.Committed && a.Throughput == b.Throughput && a.AbortRatio == b.AbortRatio && upgrade.SameLatency(a, b)
 }
 
-// assess sets the Assessment of every change. All changes that can be tested form one family for Holm's
-// correction.
-func (rep *Report) assess() {
-	var worse, better []float64
-	for _, run := range rep.Changed {
-		for _, c := range run.Changes {
-			if c.DF > 0 {
-				worse, better = append(worse, c.pValue(-c.sign)), append(better, c.pValue(c.sign))
+// significant returns the changes that are significant after Holm's correction, and counts the tests. The metrics that
+// only the user has named are a family of their own. They were singled out in advance, and naming one must not hide a
+// regression of the usual metrics.
+func (rep *Report) significant() map[*Change]bool {
+	var usual, named []*Change
+	for r := range rep.Changed {
+		for i := range rep.Changed[r].Changes {
+			switch c := &rep.Changed[r].Changes[i]; {
+			case c.DF == 0:
+			case c.named:
+				named = append(named, c)
+			default:
+				usual = append(usual, c)
 			}
 		}
 	}
-	rep.Tests = len(worse)
-	isWorse, isBetter := stats.Holm(worse, familyAlpha), stats.Holm(better, familyAlpha)
-	at := 0
+	rep.Tests, rep.NamedTests = len(usual), len(named)
+	significant := map[*Change]bool{}
+	for _, family := range [][]*Change{usual, named} {
+		var worse, better []float64
+		for _, c := range family {
+			worse, better = append(worse, c.pValue(-c.sign)), append(better, c.pValue(c.sign))
+		}
+		isWorse, isBetter := stats.Holm(worse, familyAlpha), stats.Holm(better, familyAlpha)
+		for i, c := range family {
+			significant[c] = c.worsened() && isWorse[i] || !c.worsened() && isBetter[i]
+		}
+	}
+	return significant
+}
+
+// assess sets the Assessment of every change.
+func (rep *Report) assess() {
+	isSignificant := rep.significant()
 	for r := range rep.Changed {
 		run := &rep.Changed[r]
 		rep.Power = append(rep.Power, run.Changes[0].power(run.New[0], rep.Tests))
 		for i := range run.Changes {
 			c := &run.Changes[i]
-			significant := false
-			if c.DF > 0 {
-				significant = c.worsened() && isWorse[at] || !c.worsened() && isBetter[at]
-				at++
-			}
+			significant := isSignificant[c]
 			c.tolerance = rep.Tolerance.Of(c.Metric)
 			c.Assessment = c.assess(significant, c.tolerance)
 			if c.Assessment != Regression && c.regressedBefore && c.unresolved(c.tolerance) {

@@ -112,6 +112,8 @@ func (c *Change) withinSamplingError(pairs []pair) bool {
 		return commits[0]+commits[1] <= standardErrors*standardErrors
 	case c.id.Unit == metric.Rate: // commits are taken as a Poisson process
 		return math.Abs(math.Log(c.New/c.Old)) <= standardErrors*math.Sqrt(1/commits[0]+1/commits[1])
+	case c.named: // The cases below are about the p99.
+		return fewest < minCommits
 	case shifted:
 		return min(requests[0], requests[1]) < fewestForP50 && max(commits[0], commits[1]) < minCommits
 	case !consistent:

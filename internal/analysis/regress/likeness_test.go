@@ -183,7 +183,7 @@ func TestToleranceOfEachMetric(t *testing.T) {
 		expect(t, m.Name, tolerance.Of(m), want)
 	}
 	expect(t, "advice", tolerance.With(groupTail("long"), 0.1).String(), "2%,NewOrder.p99=30%,p99=10%")
-	for _, text := range []string{"", "5%,", "p99", "p99=0.1", "=5", "NaN", "5,6", "p99=5,P99=6", "p50=5", "long.mean=5", "aborts_deadlock=5"} {
+	for _, text := range []string{"", "5%,", "p99", "p99=0.1", "=5", "NaN", "5,6", "p99=5,P99=6", "window=5", "long.rolled_back=5"} {
 		if _, err := ParseTolerance(text); err == nil {
 			t.Errorf("%q is accepted", text)
 		}

@@ -29,6 +29,8 @@ type Metric struct {
 	// secondary marks a metric that a protocol defines itself, or the median of a small group. Its variance is unknown,
 	// so only a statistically confirmed change affects the outcome of the comparison.
 	secondary bool
+	// named marks a metric that is tested only because the user has named it.
+	named bool
 	// resolution is the smallest value that a run can measure. It is set for durations with a
 	// long right tail, which are tested on a logarithmic scale.
 	resolution func(r *result.Result) float64
@@ -179,7 +181,7 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 			changes = append(changes, c)
 		}
 	}
-	return append(changes, protocolChanges(pairs, tolerance)...)
+	return withNamed(append(changes, protocolChanges(pairs, tolerance)...), pairs, tolerance)
 }
 
 // protocolChanges returns the changes of the protocol's counters and registered abort reasons, with totals

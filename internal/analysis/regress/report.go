@@ -23,7 +23,8 @@ type Report struct {
 	Runs        []*result.Result       // one run of each configuration; a nil entry stands for the CPU time test
 	Changed     []ChangedConfiguration // the configurations in which a digest differs
 	Unchanged   [][]*result.Result     // the new runs of each of the other configurations
-	Tests       int                    // the number of hypothesis tests in the family
+	Tests       int                    // the number of hypothesis tests in the family of the usual metrics
+	NamedTests  int                    // that of the other metrics, which the user has named
 	Power       []Power                // of the test of each changed configuration
 	OtherCode   bool                   // the file of a protocol has changed
 	Unjudged    bool                   // a metric has changed, but cannot be tested with a single seed

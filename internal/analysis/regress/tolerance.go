@@ -9,10 +9,8 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/tally"
 	"interleave/internal/base/input"
 	"interleave/reports/result"
-	"interleave/txnproto"
 )
 
 // DefaultTolerance is the tolerance of simulate compare and simulate nightly.
@@ -23,6 +21,8 @@ const DefaultTolerance = 0.05
 type Tolerance struct {
 	Default float64
 	Metrics []MetricTolerance // the exceptions
+	// Named has metrics to test besides the usual ones. A metric with an exception is tested too. See Tolerance.Testing.
+	Named []metric.Metric
 }
 
 // MetricTolerance is the tolerance of one metric. That of a total also covers the groups that have none of their own.
@@ -67,31 +67,36 @@ func ParseTolerance(text string) (Tolerance, error) {
 	return t, nil
 }
 
-// parseTested reads the name of a metric that comparisons test.
+// parseTested reads the name of a metric, and returns the form in which it is tested.
 func parseTested(name string) (metric.Metric, error) {
 	m, err := result.KnownMetrics().Parse(name)
-	if err != nil {
-		return m, err
+	if err == nil && m.Better == metric.Neither {
+		err = fmt.Errorf("metric %q only describes a run: want one for which higher or lower is better, such as p99", name)
 	}
-	candidates := groupMetrics(m.Class)
-	if m.Class == metric.All {
-		reason := strings.TrimSuffix(strings.TrimPrefix(m.Name, metric.ReasonPrefix), metric.PerCommitSuffix)
-		if metric.MayBeOfProtocol(m.Name) && m.Better != metric.Neither && tally.Predefined(reason) == txnproto.NumReasons {
-			return m.PerCommit(), nil
-		}
-		candidates = slices.Concat(mainMetrics, []*Metric{starvedShare}, faultMetrics)
-	}
-	var names []string
-	for _, c := range append(candidates, deadlineMetrics(m.Class)...) {
-		if c.id.Name == m.Name {
-			return c.id, nil
-		}
-		names = append(names, c.id.String())
-	}
-	return m, fmt.Errorf("metric %q is not tested: want one of %s", name, input.Printable(strings.Join(names, ", ")))
+	return testedForm(m), err
 }
 
-// Check returns an error if the tolerance names a class or a zone that is tested in none of the results.
+// Testing returns a copy of t under which m is tested too. Higher or lower values of m must be better.
+func (t Tolerance) Testing(m metric.Metric) Tolerance {
+	if m = testedForm(m); !slices.Contains(t.Named, m) {
+		t.Named = append(slices.Clip(t.Named), m)
+	}
+	return t
+}
+
+// named returns the metrics that the user has named, with or without a tolerance.
+func (t Tolerance) named() []metric.Metric {
+	all := slices.Clone(t.Named)
+	for _, own := range t.Metrics {
+		if !slices.Contains(all, own.Metric) {
+			all = append(all, own.Metric)
+		}
+	}
+	return all
+}
+
+// Check returns an error if t names a class or a zone that is tested in none of the results, or if t.Named has a
+// metric of faults or deadlines although no result has any.
 func (t Tolerance) Check(results []*result.Result) error {
 	groups := []string{metric.All}
 	for _, r := range results {
@@ -99,12 +104,32 @@ func (t Tolerance) Check(results []*result.Result) error {
 	}
 	slices.Sort(groups)
 	groups = slices.Compact(groups)
+	known := input.Printable(strings.Join(groups, ", "))
 	for _, own := range t.Metrics {
-		if !slices.ContainsFunc(groups, own.names) {
-			return fmt.Errorf("tolerance: %q names no class or zone that is tested: want one of %s", own.Metric, input.Printable(strings.Join(groups, ", ")))
+		if !slices.ContainsFunc(groups, own.names) && !definedIn(results, own.Metric) {
+			return fmt.Errorf("tolerance: %q names no class or zone that is tested: want one of %s", own.Metric, known)
+		}
+	}
+	for _, m := range t.Named {
+		switch {
+		case !slices.ContainsFunc(results, func(r *result.Result) bool { return r.MeasuredClass(m.Class) != nil }):
+			return fmt.Errorf("metric: %q names no class or zone of the runs: want one of %s", m, known)
+		case m.Faults && !slices.ContainsFunc(results, func(r *result.Result) bool { return r.Availability != nil }):
+			return fmt.Errorf("metric: %q is measured only in runs with faults: want runs with a fault or a crash", m)
+		case m.Name == metric.Missed && !result.HasDeadlines(results...):
+			return fmt.Errorf("metric: %q is measured only with a deadline: want runs with a deadline", m)
 		}
 	}
 	return nil
+}
+
+// Undefined returns the metrics that t names, but that cannot be tested because none of the results has a value.
+func (t Tolerance) Undefined(results []*result.Result) []metric.Metric {
+	return slices.DeleteFunc(t.named(), func(m metric.Metric) bool { return definedIn(results, m) })
+}
+
+func definedIn(results []*result.Result, m metric.Metric) bool {
+	return slices.ContainsFunc(results, func(r *result.Result) bool { _, defined := m.Of(r); return defined })
 }
 
 // names reports whether the tolerance is that of the group, in any of its spellings.
@@ -141,7 +166,7 @@ func (t Tolerance) With(m *Metric, share float64) Tolerance {
 	return t
 }
 
-// String returns the tolerance exactly, as ParseTolerance reads it.
+// String returns the tolerance exactly, as ParseTolerance reads it. It omits t.Named.
 func (t Tolerance) String() string {
 	percent := func(x float64) string { return strconv.FormatFloat(math.Round(x*1e8)/1e6, 'f', -1, 64) + "%" }
 	text := percent(t.Default)

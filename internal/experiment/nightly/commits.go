@@ -97,6 +97,9 @@ func bisection(good, bad, pkg string, s *suspectRange, tolerance regress.Toleran
 	if tolerance.Default != regress.DefaultTolerance || tolerance.Metrics != nil {
 		flags += shell.Join("--tolerance", tolerance.String()) + " "
 	}
+	for _, m := range tolerance.Named {
+		flags += shell.Join("--metric", m.String()) + " "
+	}
 	suffix := filepath.Ext(executableFile)
 	old, new := "/tmp/good"+suffix, "/tmp/new"+suffix
 	return "git checkout -q " + good[:min(12, len(good))] + " && go build -o " + old + " " + pkg + " && git checkout -q -\n" +

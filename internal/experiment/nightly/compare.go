@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/changes"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
@@ -87,6 +88,9 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	if text := adoptionAdvice(n.job.Spec, n.job.Runs, n.entry.Defaults != ""); text != "" {
 		r.inform("Defaults", text)
+	}
+	if text := changes.NotTested(n.job.Tolerance.Undefined(n.results)); text != "" {
+		r.announce("Metrics", text)
 	}
 	r.forecast = r.view(regress.Forecast(n.reference, n.job.Tolerance))
 	r.shortfall = n.sizer.shortfall(n.reference, r.forecast.Report)
@@ -350,6 +354,6 @@ func compareVersions(old, tonight []*reports.Result, tolerance regress.Tolerance
 
 // sameSeries reports whether two results come from versions with the same costs and defaults.
 func sameSeries(a, b *reports.Result) bool {
-	changes, err := regress.Compare([]*reports.Result{a}, []*reports.Result{b}, regress.Tolerance{})
-	return err == nil && changes.Comparable()
+	rep, err := regress.Compare([]*reports.Result{a}, []*reports.Result{b}, regress.Tolerance{})
+	return err == nil && rep.Comparable()
 }

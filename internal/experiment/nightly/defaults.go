@@ -18,19 +18,22 @@ import (
 // release, or "" if the current release has the same runs anyway. base may be nil.
 func (j *Job) keepDefaults(base *entry) (release string, err error) {
 	if base == nil || j.Spec.Texts("version") != nil {
-		return "", nil
+		return "", j.Refusal
 	}
 	release = base.release()
 	// Setting the version fails for a baseline of a later release, which the comparison reports.
 	if release == "" || release == sim.Version || j.Spec.Set("version", release) != nil {
-		return "", nil
+		return "", j.Refusal
 	}
 	current := map[string]bool{}
 	for i := range j.Runs {
 		current[j.Runs[i].Command()] = true
 	}
 	if j.Runs, err = j.Spec.Expand(); err != nil {
-		return "", fmt.Errorf("with the defaults of the baseline, which are those of version %s: %w", release, err)
+		return "", cmp.Or(j.Refusal, fmt.Errorf("with the defaults of the baseline, which are those of version %s: %w", release, err))
+	}
+	if j.Refusal != nil {
+		fmt.Fprintf(j.Pool.Log, "simulate: note: the spec runs as in version %s; this version would refuse it: %v\n", release, j.Refusal)
 	}
 	// A version decides more than defaults, such as the meaning of named rows, so the runs themselves are compared.
 	if !slices.ContainsFunc(j.Runs, func(r spec.Run) bool { return !current[r.Command()] }) {

@@ -37,8 +37,10 @@ var ErrInconclusive = errors.New("inconclusive comparison")
 type Job struct {
 	Dir  string
 	Spec *spec.Spec
-	Runs []spec.Run // of Spec; at least one
-	Pool pool.Pool
+	Runs []spec.Run // of Spec; at least one, unless Refusal is set
+	// Refusal is the error of expanding Spec. The job fails with it, unless the spec is valid in the release of the baseline.
+	Refusal error
+	Pool    pool.Pool
 
 	Executable string          // this program's file
 	Build      string          // identifies it in the sweep store

@@ -96,20 +96,19 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 	f.t.Helper()
 	s := spec.New()
 	must(f.t, s.Load(filepath.Join(f.work, "spec.yaml"), []byte(f.spec)))
-	runs, err := s.Expand()
-	must(f.t, err)
+	runs, refusal := s.Expand()
 	executable := filepath.Join(f.work, "simulate")
 	writeFile(f.t, executable, f.executable)
 	f.now, f.executed = f.now.Add(24*time.Hour), 0
 	var out strings.Builder
 	j := Job{
-		Dir: f.dir, Spec: s, Runs: runs, Executable: executable, Build: "build " + f.executable, Pairs: 3,
+		Dir: f.dir, Spec: s, Runs: runs, Refusal: refusal, Executable: executable, Build: "build " + f.executable, Pairs: 3,
 		Pool:      pool.Pool{Engine: after(f.engine, func(spec.Run, *reports.Result) { f.executed++ }), Parallel: 1, Log: io.Discard},
 		Tolerance: regress.Uniform(f.tolerance), Exact: f.exact, Format: f.format,
 		Budget: f.budget, Benchmark: f.benchmark, Invocation: suggest.Program{Invocation: f.invocation}, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}
-	err = j.Run(ctx)
+	err := j.Run(ctx)
 	return out.String(), err
 }
 

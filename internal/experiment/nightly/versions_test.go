@@ -154,3 +154,21 @@ func TestEveryDroppedRunIsNamed(t *testing.T) {
 		wantText(t, f.file("report.txt"), "--clients "+string(clients)+" ")
 	}
 }
+
+func TestSpecThatOnlyThisVersionRefusesKeepsItsBaseline(t *testing.T) {
+	const idleSweep = smallSpec + "protocol: 2pl\nparam: {detect-after: [10ms, 1s]}\n"
+	f := newFixture(t)
+	f.spec = idleSweep
+	if _, err := f.run(t.Context()); err == nil || !strings.Contains(err.Error(), "has no effect") {
+		t.Errorf("a new job: got %v, want a refusal", err)
+	}
+	f.spec = "version: 0.9.0\n" + idleSweep
+	f.expect(nil)
+	for name, text := range f.recorded() {
+		writeFile(t, filepath.Join(f.dir, name), strings.ReplaceAll(text, `"`+sim.Version+`"`, `"0.9.0"`))
+	}
+	f.spec = idleSweep
+	for range 2 { // The first night replaces the baseline.
+		f.expect(nil, "2 runs, identical to the baseline")
+	}
+}

@@ -24,6 +24,7 @@ var assessments = map[regress.Assessment]string{
 	regress.NotComparable:     "not comparable",
 	regress.GroupLoses:        "a group loses",
 	regress.TradeOff:          "trade-off",
+	regress.OneSided:          "on one side only",
 }
 
 // changeTable has a line with the name of each changed configuration, and a row for each of its metrics.

@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/input"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
@@ -133,7 +135,11 @@ func (v View) certainty() []string {
 	lines := append(v.loadChanges(len(v.Changed)), warnings...)
 	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {
-		lines = append(lines, "Significance: 1% level, Holm-corrected for "+units.Quantity(uint64(v.Tests), "test", "tests")+". The CIs are uncorrected.")
+		families := units.Quantity(uint64(v.Tests), "test", "tests")
+		if v.NamedTests > 0 {
+			families += ", and separately for " + units.Quantity(uint64(v.NamedTests), "test", "tests") + " of the added metrics"
+		}
+		lines = append(lines, "Significance: 1% level, Holm-corrected for "+families+". The CIs are uncorrected.")
 	}
 	return slices.DeleteFunc(append(lines, v.measuredPower()), func(l string) bool { return l == "" })
 }
@@ -143,11 +149,14 @@ func (v View) noRegression() string {
 	switch {
 	case v.Different == 0, !v.Comparable(), v.Findings != nil, v.Inconclusive():
 		return ""
-	case v.Tests == 0:
+	case v.Tests+v.NamedTests == 0:
 		return "No metric could be tested."
-	default:
-		return "No statistically significant regression beyond the " + v.Tolerance.String() + " tolerance."
 	}
+	text := "No statistically significant regression beyond the " + v.Tolerance.String() + " tolerance."
+	if v.NamedTests > 0 && v.Tolerance.Named != nil {
+		text += " Added metrics: " + listMetrics(v.Tolerance.Named) + "."
+	}
+	return text
 }
 
 // possibleLosses names the unconfirmed losses that do not affect the verdict.
@@ -185,3 +194,19 @@ func (v View) remedy(changes []*regress.Change) string {
 
 // seeds says how to run on n seeds.
 func (v View) seeds(n int) string { return v.Suggest.Setting("seed", "1.."+strconv.Itoa(n)) }
+
+// NotTested names the metrics that the user has named, but that no run has. It returns "" if there are none.
+func NotTested(metrics []metric.Metric) string {
+	if len(metrics) == 0 {
+		return ""
+	}
+	return "Not tested, because no run has a value: " + listMetrics(metrics) + "."
+}
+
+func listMetrics(metrics []metric.Metric) string {
+	names := make([]string, len(metrics))
+	for i, m := range metrics {
+		names[i] = input.Printable(m.String())
+	}
+	return strings.Join(names, ", ")
+}
