@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -61,6 +62,20 @@ func (c *Cluster) WhoWaits(since event.Time) string {
 // WhoWaitsForEnded is like WhoWaits, but has only the attempts whose blockers have all ended.
 func WhoWaitsForEnded(c *Cluster, since event.Time) string {
 	return describeWaiters(slices.DeleteFunc(c.waiters(since), func(w waiter) bool { return !w.orphaned() }))
+}
+
+// WaitsFor yields each attempt that has waited since then or longer, with each of its blockers that is still active.
+func WaitsFor(c *Cluster, since event.Time) iter.Seq2[txnproto.TxnID, txnproto.TxnID] {
+	waiters := c.waiters(since)
+	return func(yield func(blocked, blocker txnproto.TxnID) bool) {
+		for _, w := range waiters {
+			for _, blocker := range w.live {
+				if !yield(w.txn, blocker) {
+					return
+				}
+			}
+		}
+	}
 }
 
 func describeWaiters(waiters []waiter) string {

@@ -206,3 +206,12 @@ func TestCongestedClosedLoopReportsItsLoss(t *testing.T) {
 		mustSummarize(t, r, "because leaders did not move back")
 	}
 }
+
+// A worker loses its unreplicated lock on the head of the queue in a leader change. It then chases the other workers from
+// job to job, and keeps the locks that it collects. The requests behind it wait for as long as there are jobs.
+func TestWaitBehindAnAdvancingTransactionIsNoFailureToRecover(t *testing.T) {
+	mustBeOK(t, runOne(t, specOf(t, "protocol=cockroach", "workload=queue", "keys=2500", "clients=48", "rate=459", "cpu-message=2ms",
+		"fault=pause:follower0@1.114s+1s,partition:n1@1.119s+881ms,pause:n2@1.257s+949ms,kill:leader0@1.42s+725ms,"+
+			"crash:leader2@1.445s+300ms,pause:leader2@2.007s+32ms",
+		"election-timeout=1s", "rpc-timeout=500ms", "duration=5.456s", "seed=169694")[0]))
+}

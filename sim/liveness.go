@@ -249,7 +249,13 @@ func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progres
 	if running == nil {
 		running = queued
 	}
-	progress, why := service.CheckProgress(audit.Interval{From: from, To: l.loop.Now()}, limit, running, l.keyName)
+	period := audit.Interval{From: from, To: l.loop.Now()}
+	progress, why := service.CheckProgress(period, limit, running, l.keyName)
+	if progress == audit.Unrecovered {
+		since := period.To.Add(-limit / 2)
+		service.ShareAdvances(since, nodes.WaitsFor(l.cluster, since))
+		progress, why = service.CheckProgress(period, limit, running, l.keyName)
+	}
 	if slow := limit / timeoutFactor; progress != audit.Recovered && (l.clients.Pausing(slow) || l.cluster.Delayed(slow)) {
 		return audit.Inconclusive, ""
 	}

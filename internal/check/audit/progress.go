@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"iter"
 	"time"
 
 	"interleave/sim/event"
@@ -49,6 +50,29 @@ func (s *Service) SetDead(client txnproto.ClientID, dead bool, now event.Time) {
 
 // Dead reports whether a client is dead.
 func (s *Service) Dead(client txnproto.ClientID) bool { return s.dead[client] }
+
+// ShareAdvances credits each blocked request with the latest advance of the attempts that block it, directly or
+// through others. A request that waits behind a long transaction is slow, but not stuck. Only blockers that have run since
+// the given time count, so a request that newer ones keep overtaking gains nothing. Nor does one in a deadlock.
+//
+// waits yields pairs of a blocked attempt and one of its blockers.
+func (s *Service) ShareAdvances(since event.Time, waits iter.Seq2[txnproto.TxnID, txnproto.TxnID]) {
+	byAttempt := map[txnproto.TxnID]*request{}
+	for i := range s.requests {
+		if r := &s.requests[i]; r.id != 0 {
+			byAttempt[r.txn] = r
+		}
+	}
+	for changed := true; changed; {
+		changed = false
+		for blocked, blocker := range waits {
+			r, ahead := byAttempt[blocked], byAttempt[blocker]
+			if r != nil && ahead != nil && ahead.began <= since && ahead.advanced > r.advanced {
+				r.advanced, changed = ahead.advanced, true
+			}
+		}
+	}
+}
 
 // CheckProgress judges a period, up to now, in which no fault has started or healed. A request or
 // a shard is stuck if it has not advanced for limit within that period. The cluster has recovered

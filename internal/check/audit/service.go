@@ -38,6 +38,7 @@ func (i Interval) Length() time.Duration { return i.To.Sub(i.From) }
 type request struct {
 	id     txnproto.RequestID // 0: none
 	txn    txnproto.TxnID     // its latest attempt
+	began  event.Time         // when that attempt first asked a shard
 	visits []visit
 	asked  bool             // last and key are set
 	last   txnproto.ShardID // asked most recently
@@ -88,6 +89,9 @@ func (s *Service) request(client txnproto.ClientID, id txnproto.RequestID, now e
 // Asked records that an attempt needs an answer from a shard about key.
 func (s *Service) Asked(tx *txnproto.Info, id txnproto.ShardID, key txnproto.Key, now event.Time) {
 	r := s.request(tx.Client, tx.Request, now)
+	if r.txn != tx.ID {
+		r.began = now
+	}
 	r.txn, r.asked, r.last, r.key = tx.ID, true, id, key
 	if r.retrying {
 		r.advanced, r.retrying = now, false

@@ -119,3 +119,27 @@ func TestCheckProgress(t *testing.T) {
 		}
 	}
 }
+
+// Client 0 waits for client 1, which waits for client 2. All have been open for 3 s, and the limit is 2 s.
+func TestShareAdvances(t *testing.T) {
+	for name, c := range map[string]struct {
+		began, answered int // the attempt of client 2
+		want            Progress
+	}{
+		"the holder advances": {0, 2900, Recovered},
+		"the holder is stuck": {0, 100, Unrecovered},
+		"a newcomer holds it": {2800, 2900, Unrecovered},
+	} {
+		s := newScript()
+		chain := []*txnproto.Info{s.begin(0, 0, 0, 0), s.begin(1, 0, 0, 0), s.begin(2, 0, 0, c.began)}
+		s.steady(3, 0, 0, 3000, 10)
+		s.Answered(chain[2], ms(c.answered))
+		s.ShareAdvances(ms(2000), func(yield func(blocked, blocker txnproto.TxnID) bool) {
+			_ = yield(chain[0].ID, chain[1].ID) && yield(chain[1].ID, chain[2].ID)
+		})
+		open := []OpenRequest{{Client: 0, Request: chain[0].Request}}
+		if got, why := s.CheckProgress(Interval{ms(0), ms(3000)}, 2*time.Second, open, func(txnproto.Key) string { return "k" }); got != c.want {
+			t.Errorf("%s: got %v (%s), want %v", name, got, why, c.want)
+		}
+	}
+}
