@@ -215,3 +215,15 @@ func TestWaitBehindAnAdvancingTransactionIsNoFailureToRecover(t *testing.T) {
 			"crash:leader2@1.445s+300ms,pause:leader2@2.007s+32ms",
 		"election-timeout=1s", "rpc-timeout=500ms", "duration=5.456s", "seed=169694")[0]))
 }
+
+// An append waits for longer than its deadline at these CPUs. If the leader resent it, each copy would add to that wait.
+func TestOverloadedFollowerCatchesUp(t *testing.T) {
+	for _, settings := range []string{
+		"protocol=occ clients=48 think=exp:110ms shards=1 shared-cpus=n2:1 cpu-apply=2ms fault=pause:n1@1s+1ms duration=7s",
+		"protocol=2pl cpu-message=250ms fault=crash:n1@100ms+200ms duration=20s",
+	} {
+		if r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform warmup=0s")...)[0]); r.Verdict == reports.VerdictUnrecovered {
+			t.Errorf("%s: %s", r.Command, r.Why)
+		}
+	}
+}

@@ -197,12 +197,22 @@ func (n *raftNetwork) retransmit(i uint64) {
 }
 
 func (n *raftNetwork) arrive(i uint64) {
+	wasQueued := n.packets[i].queued
 	if p := &n.packets[i]; p.to.inst != nil {
-		if n.cfg.Faults.Defer(int(p.to.node), n.hArrive, i) || p.costsCPU() && n.cfg.cpus.queue(p.to.node, p.to.shard.id, p.rows(), &p.queued, n.hArrive, i) {
+		if n.cfg.Faults.Defer(int(p.to.node), n.hArrive, i) {
+			return
+		}
+		if p.costsCPU() && n.cfg.cpus.queue(p.to.node, p.to.shard.id, p.rows(), &p.queued, n.hArrive, i) {
+			if p.call != nil {
+				p.call.atCPU++
+			}
 			return
 		}
 	}
 	p := n.release(i)
+	if wasQueued && p.call != nil {
+		p.call.atCPU--
+	}
 	if p.id != 0 {
 		n.traceArrival(&p)
 	}

@@ -227,10 +227,11 @@ func (cl *rpcClient) expirePipeline(to *replica) {
 func (cl *rpcClient) replicatingTo(to *replica) bool { return len(cl.conns[to.ordinal].appends) > 0 }
 
 // resendOverdue resends the latest call to a follower if it is a single call that has missed its
-// deadline. REQUIRES: replicatingTo(to).
+// deadline. One that only waits for a CPU is not lost, and its copies would lengthen that queue without bound.
+// REQUIRES: replicatingTo(to).
 func (cl *rpcClient) resendOverdue(to *replica) {
 	conn := &cl.conns[to.ordinal]
-	if c := conn.appends[len(conn.appends)-1]; c.pipe == nil && cl.rep.now() >= c.deadline {
+	if c := conn.appends[len(conn.appends)-1]; c.pipe == nil && c.atCPU == 0 && cl.rep.now() >= c.deadline {
 		conn.resent = true
 		key := rng.Hash(c.key, uint64(c.deadline))
 		cl.transmit(&packet{kind: packetRequest, from: cl.rep, to: to, call: c, key: key})

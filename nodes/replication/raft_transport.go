@@ -44,6 +44,8 @@ type call struct {
 	done chan raft.RPCResponse // delivers the response of a single call
 	pipe *pipeline             // nil for a single call
 	resp *raft.AppendEntriesResponse
+
+	atCPU int // its requests and responses that have arrived, and wait for a CPU
 }
 
 // Error implements raft.Future. The library reads only the response of a pipeline's future.
