@@ -115,6 +115,10 @@ func (s *timers) join(r *lockmgr.Request) bool {
 	if r.Entry.QueueLen() < s.minQueue || b.own.lockingSelect || !b.own.followsUpdate && !waitsForTupleLock {
 		return false
 	}
+	// A shuffled queue mixes updates with locking SELECTs, each of which would dissolve the cohort again.
+	if !r.Entry.InOrderOfEpochs() {
+		return false
+	}
 	c := s.justRestarted()
 	fits := c != nil && c.row == r.Entry && c.rowWait == b.own && c.limits == limits
 	if r.Entry.HasCohort() != fits || !r.JoinCohort() {
