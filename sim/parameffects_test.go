@@ -34,6 +34,7 @@ const shortAndBusy = "replication=none clients=8 requests=60 warmup=0s extend=no
 var usualSettings = map[string]string{
 	"etcd":          "replication=quorum ",
 	"polaris":       "keys=3 rmw=1 retry=immediate ",
+	"postgres":      "clients=24 ",
 	"sqlite":        "shards=1 ",
 	"ycsb":          "distribution=uniform keys=12 ops=3 ",
 	"smallbank":     "distribution=uniform keys=12 ",
@@ -41,7 +42,7 @@ var usualSettings = map[string]string{
 	"hot-row":       "keys=12 ops=3 ",
 	"two-transfers": "clients=2 requests=2 ",
 	"queue":         "keys=40 requests=48 ",
-	"tpcc":          "requests=30 ",
+	"tpcc":          "requests=16 ",
 	"sql":           "requests=20 ",
 }
 
@@ -49,7 +50,7 @@ const (
 	everyKind = "read=0.2 rmw=0.3 update=0.3 workload-param=read-for-update=0.2 "
 	ranges    = "read=0 scan=0.4 insert=0.3 workload-param=delete=0.3 workload-param=scan-length-max=4 "
 	homes     = "regions=three-zones replication=quorum keys=60 workload-param=multi-home=0.7 "
-	seats     = "workload=sql sql=testdata/seats.sql schema=testdata/seats-schema.sql "
+	seats     = "workload=sql sql=testdata/seats.sql schema=testdata/seats-schema.sql clients=4 requests=12 "
 )
 
 // paramCases has the parameters that need more than their declaration tells. An entry has the value to try, followed by
@@ -73,6 +74,7 @@ var paramCases = map[string]string{
 	"innodb_rollback_on_timeout": "true param=innodb_lock_wait_timeout=100us " + seats,
 	"innodb.server":              "mysql",
 	"enable_indexscan":           "off " + seats,
+	"wakeup-time":                "10ms",
 	"postgres.plan":              "adverse " + seats,
 	"async-commit-keys":          "1",
 	"raise-after":                "0 param=raise-every=1",
