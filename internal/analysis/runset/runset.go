@@ -49,11 +49,15 @@ func New(results []*result.Result, ignored ...string) *Set {
 				continue
 			}
 		}
-		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.variesOnlyByProtocol(n) && !s.followsBackoff(n) {
+		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.variesOnlyByProtocol(n) {
 			s.Varying = append(s.Varying, n)
 		}
 	}
 	s.Varying = slices.DeleteFunc(s.Varying, func(n string) bool { return slices.Contains(ignored, n) })
+	if s.Varies("backoff-max") && s.maxFollowsBackoff() {
+		s.Varying = slices.DeleteFunc(s.Varying, func(n string) bool { return n == "backoff-max" })
+		s.Covarying = append(s.Covarying, "backoff-max")
+	}
 	s.findCovarying()
 	s.mixesLogic = s.variesOnlyByProtocol("logic")
 	s.mixesDurability = !s.Varies("full-replication") && slices.ContainsFunc(results, func(r *result.Result) bool { return r.RegionLoss == nil })
@@ -110,10 +114,10 @@ func (s *Set) InStep(a, b string) bool {
 // Varies reports whether a setting is in Varying.
 func (s *Set) Varies(setting string) bool { return slices.Contains(s.Varying, setting) }
 
-// followsBackoff reports whether a setting is backoff-max, and differs only where a longer first backoff has raised it.
-func (s *Set) followsBackoff(name string) bool {
-	return name == "backoff-max" && !slices.ContainsFunc(s.Results, func(r *result.Result) bool {
-		limit := r.Setting(name)
+// maxFollowsBackoff reports whether backoff-max differs from its default only where a longer first backoff has raised it.
+func (s *Set) maxFollowsBackoff() bool {
+	return !slices.ContainsFunc(s.Results, func(r *result.Result) bool {
+		limit := r.Setting("backoff-max")
 		raised := limit == r.Setting("backoff") && r.Settings().BackoffMax > defaultBackoffMax
 		return limit != "" && r.Settings().BackoffMax != defaultBackoffMax && !raised
 	})
