@@ -72,7 +72,7 @@ var (
 	columnGap  = regexp.MustCompile(`\s\s+`)
 	barsTitle  = regexp.MustCompile(`^(?:ops (\d))?(?:, )?(?:keys (\d))?$`)
 	clauseGap  = regexp.MustCompile(`, and |; `)
-	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|negligible|untested|No two|ranges from`)
+	noLeader   = regexp.MustCompile(` tie\b|share the lead|is significant|negligible|too little data|No two|ranges from`)
 	layoutSign = regexp.MustCompile(`vs best|\nprotocol | \\ `)
 	restricted = regexp.MustCompile(`^Among [^,]* that (sustain the load|can be ranked),`)
 	quoted     = regexp.MustCompile("`(\\w+)`")
@@ -127,20 +127,30 @@ func placesIn(clause string, cells []cell) (places []cell, count int) {
 		count, _ = strconv.Atoi(m[1])
 		return nil, count
 	}
-	places = slices.Clone(cells)
-	for _, m := range ranges.FindAllStringSubmatch(margin.ReplaceAllString(clause, ""), -1) {
-		axis, first, last := map[string]int{"keys": 1}[m[1]], m[2], cmp.Or(m[3], m[2])
-		places = slices.DeleteFunc(places, func(c cell) bool { return strconv.Itoa(c[axis]) < first || strconv.Itoa(c[axis]) > last })
+	for box := range strings.SplitSeq(margin.ReplaceAllString(clause, ""), " and for ") {
+		inside := slices.DeleteFunc(slices.Clone(cells), func(c cell) bool { return slices.Contains(places, c) })
+		for _, m := range ranges.FindAllStringSubmatch(box, -1) {
+			axis, first, last := map[string]int{"keys": 1}[m[1]], m[2], cmp.Or(m[3], m[2])
+			inside = slices.DeleteFunc(inside, func(c cell) bool { return strconv.Itoa(c[axis]) < first || strconv.Itoa(c[axis]) > last })
+		}
+		places = append(places, inside...)
 	}
 	return places, len(places)
 }
 
+// contradicts reports whether any place of a clause fails a condition or, if it says "mainly", at least half of them.
+func contradicts(clause string, cells []cell, holds func(cell) bool) bool {
+	places, _ := placesIn(clause, cells)
+	failing := len(slices.DeleteFunc(slices.Clone(places), holds))
+	return failing > 0 && (!strings.Contains(clause, "mainly for") || 2*failing >= len(places))
+}
+
 // disagreement returns how the sentences of a conclusion contradict or omit the marks of a table, or "".
 func disagreement(sentences []string, marks map[cell]string, cells []cell) string {
-	stated := 0
+	stated, unmarked := 0, func(at cell) bool { return marks[at] == "" }
 	for _, s := range sentences {
 		s, shared, found := strings.Cut(s, "; others share the lead")
-		if places, _ := placesIn(shared, cells); found && slices.ContainsFunc(places, func(at cell) bool { return marks[at] != "" }) {
+		if found && contradicts(shared, cells, unmarked) {
 			return "a mark contradicts a shared lead"
 		}
 		s, _, _ = strings.Cut(s, "; each ")
@@ -159,12 +169,16 @@ func disagreement(sentences []string, marks map[cell]string, cells []cell) strin
 					}
 				}
 				places, count := placesIn(clause, cells)
-				if stated += count; count != marked || slices.ContainsFunc(places, func(at cell) bool { return marks[at] != name }) {
+				isMarked := func(at cell) bool { return marks[at] == name }
+				if outside := marked - count + len(slices.DeleteFunc(places, isMarked)); strings.Contains(clause, "mainly for") && 2*outside < marked {
+					count = marked
+				}
+				if stated += count; count != marked || contradicts(clause, cells, isMarked) {
 					return "the table does not mark exactly this: " + clause
 				}
 			}
 		} else if noLeader.MatchString(s) {
-			if places, _ := placesIn(s, cells); slices.ContainsFunc(places, func(at cell) bool { return marks[at] != "" }) {
+			if contradicts(s, cells, unmarked) {
 				return "a mark contradicts this: " + s
 			}
 		}
@@ -211,22 +225,35 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 	}
 }
 
-// pageDisagreement compares the leaders in the table of the HTML report with those that the terminal marks.
+// pageDisagreement compares the leaders in the map and the table of the HTML report with those that the terminal marks.
 func pageDisagreement(by Ranking, results []*Result, marks map[cell]string) string {
-	table := summary.Answer(by.view(results), nil).Tables[0]
-	var leaders []string
-	for _, row := range table.Rows {
-		for i, c := range row.Cells {
-			isGrid, isRanked := strings.Contains(table.Heads[0], `\`), table.Title != "" || i == 1
-			if name := strings.ToLower(c.Text); isGrid && slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, name) {
-				leaders = append(leaders, name)
-			} else if c.Mark == answer.Best && isRanked {
-				leaders = append(leaders, row.Series)
+	view := by.view(results)
+	a := summary.Answer(view, nil)
+	var shown [][]string
+	if a.Mapped {
+		var leaders []string
+		for _, s := range slices.Concat(summary.Maps(view)[0].Cells...) {
+			if s.Verdict() == rank.Won {
+				leaders = append(leaders, s.Leaders[0].ID)
 			}
 		}
+		shown = append(shown, leaders)
 	}
-	if slices.Sort(leaders); !slices.Equal(leaders, slices.Sorted(maps.Values(marks))) {
-		return fmt.Sprint("the page marks ", leaders)
+	for _, table := range a.Tables {
+		var leaders []string
+		for _, row := range table.Rows {
+			for i, c := range row.Cells {
+				if isRanked := table.Title != "" || i == 1; c.Mark == answer.Best && isRanked {
+					leaders = append(leaders, row.Series)
+				}
+			}
+		}
+		shown = append(shown, leaders)
+	}
+	for _, leaders := range shown {
+		if slices.Sort(leaders); !slices.Equal(leaders, slices.Sorted(maps.Values(marks))) {
+			return fmt.Sprint("the page marks ", leaders)
+		}
 	}
 	return ""
 }

@@ -293,3 +293,31 @@ func TestOverloadPreset(t *testing.T) {
 	p.Wait(experimentDone + " && " + shows(".experiment main", "collapses") + " && " + shows(".results", "Backlog"))
 	audit(t, p)
 }
+
+func TestExperimentMap(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl,to&distribution=zipfian&theta=0,0.5,0.9&ops=2,4&"+tinyRuns)
+	p.Wait(experimentDone + " && document.querySelectorAll('.answer .map input').length == 6 && " + shows(".map svg", "too little data"))
+	audit(t, p)
+
+	t.Log("A cell gives its values, and selects the page and the point of the charts.")
+	p.Click(".map input[aria-label^='theta 0.5, ops 4']")
+	p.Wait(shows(".cell-values", "theta 0.5, ops 4") + " && document.querySelectorAll('.cell-values li').length == 2")
+	const here = `a[href*="theta=0.5&"][href*="ops=4"]`
+	p.Wait("document.querySelectorAll('.readout " + here + "').length == 4")
+	p.Click(".map .segments button:nth-child(3)")
+	p.Wait(shows(".map h2", "Lowest p99 latency") + " && " + shows(".cell-values li", "ms"))
+	if svg := download(p, "map-latency.svg"); !strings.Contains(svg, "too little data") {
+		t.Errorf("the figure is %s", svg)
+	}
+
+	t.Log("On a phone, no two values of a table touch.")
+	p.Resize(390, 800)
+	p.Wait(`document.documentElement.scrollWidth <= 390 && [...document.querySelectorAll('.answer td.number')].every(td => {
+		const text = document.createRange()
+		text.selectNodeContents(td)
+		return text.getBoundingClientRect().left - td.getBoundingClientRect().left >= 5
+	})`)
+	p.Click(".cell-values " + here)
+	p.Wait("document.querySelector('.watch') != null")
+}

@@ -345,6 +345,11 @@ func (s *Set) Selected(kinds []string) []Chart {
 	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.confs))) {
 		all = append(all, g.Charts...)
 	}
+	if !omitted("map") {
+		for _, m := range s.Maps() {
+			all = append(all, m.Chart)
+		}
+	}
 	remarks := s.Overview.OwnSettings
 	if s.Overview.Bounds != "" {
 		remarks = append(slices.Clone(remarks), s.Overview.Bounds)

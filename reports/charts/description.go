@@ -31,7 +31,7 @@ func (c *Chart) Description() caption.Caption {
 	if s := c.subject.set; s != nil {
 		settings = append(settings, s.sharedFacts()...)
 		d.Commands, d.Redraw = c.subject.commands(), s.redrawCommand(c.Kind)
-		if len(unfairSides(caveats)) > 0 {
+		if len(unfairSides(caveats)) > 0 && c.Kind != "map" { // Such a side wins no cell.
 			d.Caveats = slices.Insert(d.Caveats, 0, unfairNote)
 		}
 	}

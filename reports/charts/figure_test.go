@@ -51,6 +51,8 @@ func TestCaptionsNameTheirSettings(t *testing.T) {
 		run := c.Data.Rows[0].Runs[0]
 		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
 		switch c.Kind {
+		case "map": // All settings vary within it.
+			want = nil
 		case "time", "reasons", "keys", "over-time", "latency-cdf":
 			want = append(want, "clients "+run.Setting("clients"))
 		}

@@ -115,6 +115,11 @@ var styles = []style{
 	{class: "dotted", width: 1.4, dash: "1.4 2.6"},            // backoff
 	{class: "pale", opacity: 0.25},
 	{class: "hollow", fill: "paper"},
+	{class: "shade0", opacity: 0.17}, // the cells of a map, on which ink stays legible
+	{class: "shade1", opacity: 0.35},
+	{class: "shade2", opacity: 0.53},
+	{class: "in-cell", size: 11},
+	{class: "unknown", fill: "none", stroke: "faint", width: 0.4},
 	{class: "d0"},
 	{class: "d1", dash: "7 3"},
 	{class: "d2", dash: "2 3"},

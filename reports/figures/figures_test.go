@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/result"
@@ -68,7 +69,11 @@ func TestFiles(t *testing.T) {
 		t.Errorf("the font lacks %q", missing)
 	}
 	for _, kind := range charts.Kinds() {
-		one, err := Files(peaks, kind)
+		runs := peaks
+		if kind == "map" {
+			runs = fake.Map("t=", "2?")
+		}
+		one, err := Files(runs, kind)
 		if err != nil || len(one) == 0 || len(one) == len(files) {
 			t.Errorf("%s alone: %d files, %v", kind, len(one), err)
 		}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 )
 
@@ -126,5 +127,23 @@ func TestAnswerFitsTheFirstScreen(t *testing.T) {
 		if bottom > 768 || rows != 1 {
 			t.Errorf("the answer ends at %d px, and has %d rows of charts", bottom, rows)
 		}
+	})
+}
+
+func TestMapSwitchesItsMetric(t *testing.T) {
+	browser.Each(t, browser.Look{Width: 390, Height: 800}, func(t *testing.T, p *browser.Page) {
+		file := filepath.Join(t.TempDir(), "page.html")
+		if err := os.WriteFile(file, []byte(write(t, fake.Map("t==", "tt?", "tt2"))), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		p.Open("file://" + file)
+		const shown = "#answer .switch label:has(:checked) + figure"
+		p.Wait(`document.querySelector('` + shown + `').getBoundingClientRect().bottom < innerHeight && document.documentElement.scrollWidth <= 390`)
+		p.Click(shown + " g[data-hint]")
+		if got := p.Text("#hint"); !strings.Contains(got, "TO wins by 1.5×") || !strings.Contains(got, "2PL: 1,000") {
+			t.Errorf("a cell reads %q", got)
+		}
+		p.Click(".switch label:nth-of-type(3) input")
+		p.Wait(`[...document.querySelectorAll('.switch figure')].filter(f => f.offsetHeight).map(f => f.innerText).join().startsWith('Lowest p99 latency')`)
 	})
 }

@@ -57,3 +57,19 @@ func marker(s charts.Sample) template.HTML {
 func sample(s charts.Sample) template.HTML {
 	return marker(s) + template.HTML(html.EscapeString(s.Text))
 }
+
+// maps returns the maps of who wins where, with a switch between their metrics. If the first answers the page's
+// question, the headline has its sentence.
+func maps(all []charts.Map, isAnswer bool) template.HTML {
+	var names []string
+	var figures []frame.Figure
+	for i, m := range all {
+		svg, _ := m.Screen()
+		if i == 0 && isAnswer {
+			m.Sentence = ""
+		}
+		names = append(names, m.Metric)
+		figures = append(figures, frame.Figure{Caption: m.Title, SVG: template.HTML(svg), Notes: []string{m.Sentence, m.Note}})
+	}
+	return frame.Switch(names, figures)
+}

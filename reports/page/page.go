@@ -60,8 +60,12 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		}
 	}
 	p.Charts = r.takeOpening() + legend(unexplained)
+	winners := frame.Section{Title: "Who wins where", Body: maps(r.Maps(), p.Answer.Mapped)}
+	if p.Answer.Mapped {
+		p.Map, winners.Body = winners.Body, ""
+	}
 	p.Sections = []frame.Section{
-		r.namedTables(), r.predictions(), r.classes(), r.metrics(), r.availability(), r.peaks(), r.loadCurves(), r.starvation(),
+		winners, r.namedTables(), r.predictions(), r.classes(), r.metrics(), r.availability(), r.peaks(), r.loadCurves(), r.starvation(),
 		r.distributions(), r.breakdown(), r.reasons(), r.keys(), r.overTime(), r.zones(),
 		clientTimelines(clients), sequences(examples), r.notes(about.Source), r.commands(),
 	}

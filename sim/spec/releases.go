@@ -168,19 +168,25 @@ var releases = []release{{
 	version:   "0.7.0",
 	defaults:  []formerDefault{{logWritesName, writesAsync, nil}, {collapseGuardName, guardAlways, nil}},
 	constants: "log-writes rpcs-in-flight",
+	figures:   figuresWithoutMap,
 }, {
 	version:   "0.8.0",
 	constants: "cpu-log log-syncs disk-sync",
 	defaults:  []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
+	figures:   figuresWithoutMap,
 }, {
 	version:   "0.9.0",
 	constants: "postgres.wakeup-time",
 	defaults:  []formerDefault{{"postgres.wakeup-time", "0s", nil}},
+	figures:   figuresWithoutMap,
 }, {
 	version: "0.10.0",
 }}
 
-const figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"
+const (
+	figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"
+	figuresWithoutMap = figuresWithoutCDF + ",latency-cdf"
+)
 
 // baselineRelease is the release whose defaults stored data relies on; see baselineDefault.
 const baselineRelease = "0.5.0"

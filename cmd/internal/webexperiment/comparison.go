@@ -25,11 +25,12 @@ type comparison struct {
 }
 
 // comparisonView shows the results of a sweep. exported has the figures that the command line writes for them.
-func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks) *view {
+func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks, maps ...charts.Map) *view {
 	ranked, arranged := rank.Compare(rank.By{}, results), arrange(results)
 	panels := panelsOf(arranged, arranged.Configurations)
 	c := comparison{newPlotter(namesIn(arranged), measuresFor(false), timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
-	c.cover(panels, slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes))
+	measures := slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes)
+	c.cover(panels, measures)
 	c.optima = plot.Rings(arranged)
 
 	text := summary.Narrate(ranked, results, webtext.Browser)
@@ -43,10 +44,17 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		if slices.Contains(panel.configurations, c.focus) {
 			v.Focus = i
 		}
+		if v.Answer.Mapped { // The map compares the pages, and a common scale would flatten the slice that a cell selects.
+			clear(c.extents)
+			c.cover(panels[i:i+1], measures)
+		}
 		c.main = measuresFor(result.HasDeadlines(panel.runs()...))
 		p := c.page(&panel)
 		p.Sections = append(p.Sections, section{Title: "Values", Blocks: tables(summary.Values(arranged, panel.runs())...)}, details)
 		v.Pages = append(v.Pages, p)
+	}
+	for i := range maps {
+		v.Maps = append(v.Maps, newMap(&maps[i], panels, timelines))
 	}
 	v.AddResults(results)
 	return v

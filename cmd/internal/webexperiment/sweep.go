@@ -61,8 +61,9 @@ func rankingOf(s *spec.Spec) reports.Ranking {
 func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks) *outcome {
 	timelines.record(results)
 	by := rankingOf(s)
-	exported := charts.New(by.ChartOverview(results)).All()
-	o := &outcome{view: *comparisonView(results, exported, timelines)}
+	set := charts.New(by.ChartOverview(results))
+	exported := set.All()
+	o := &outcome{view: *comparisonView(results, exported, timelines, set.Maps()...)}
 	o.figures = func(name string) ([]figures.File, error) {
 		for i := range exported {
 			if exported[i].FileName() == strings.TrimSuffix(name, path.Ext(name)) {

@@ -18,6 +18,7 @@ type view struct {
 	// Answer covers all pages. Until the runs have finished, it has only a sentence that says what they are for.
 	Answer   answer.Answer     `json:"answer"`
 	Series   map[string]series `json:"series,omitempty"` // by the key that a row of a table has
+	Maps     []winnerMap       `json:"maps"`             // one for each main metric, if rivals ran under several swept settings
 	Pages    []page            `json:"pages"`            // at least one; the user sees one at a time
 	Focus    int               `json:"focus"`            // the page to show first
 	Failures []block           `json:"failures"`

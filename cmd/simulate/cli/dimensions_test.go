@@ -209,8 +209,8 @@ func TestSummaryOfSeveralDimensionsHasValues(t *testing.T) {
 		t.Errorf("want all 18 throughputs in\n%s", out)
 	}
 	out, _, _ = command(linear, "", strings.Fields("run --protocol 2pl,to,occ --ops 1..5 --mpl 0,2,4,8 --distribution uniform")...)
-	if !regexp.MustCompile(`8 +unlimited\n`).MatchString(out) || strings.Count(out, "tie 2,400") != 20 {
-		t.Errorf("want a grid with a throughput in each cell, and unlimited last:\n%s", out)
+	if !regexp.MustCompile(`8 +unlimited\n`).MatchString(out) || strings.Count(out, "  tie") != 20 || !strings.Contains(out, "2,400") {
+		t.Errorf("want the best values, and a grid with a mark in each cell and unlimited last:\n%s", out)
 	}
 }
 

@@ -60,6 +60,7 @@ const galleryPage = "docs/guides/experiments.md"
 
 // galleryFigures maps each picture of galleryPage to the file that its command writes.
 var galleryFigures = map[string]string{
+	"gallery-map.svg":         "map/figures/map.svg",
 	"gallery-warehouses.svg":  "warehouses/figures/throughput.svg",
 	"gallery-distributed.svg": "distributed/figures/throughput.svg",
 	"gallery-mix.svg":         "mix/figures/throughput.svg",

@@ -53,6 +53,7 @@ func (c *Comparison) choose() *Choice {
 		best.Name, best.PlainName = s.Row.Name, s.Row.PlainName
 		conf.Variants = append(conf.Variants, best)
 	}
+	out.formFamily()
 	return out
 }
 

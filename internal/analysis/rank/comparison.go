@@ -93,6 +93,7 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 		slices.SortStableFunc(c.Configurations, func(x, y Configuration) int { return x.unlimitedValues() - y.unlimitedValues() })
 	}
 	c.checkBounds()
+	c.formFamily()
 	return c
 }
 
@@ -115,6 +116,15 @@ func (c *Comparison) Under(by By) *Comparison {
 		}
 	}
 	return &out
+}
+
+// Part arranges some of the runs. Its tests keep the error rate that they have in the whole comparison.
+func (c *Comparison) Part(runs []*result.Result) *Comparison {
+	part := Arrange(c.By, runs)
+	if len(c.Configurations) > 0 {
+		part.setFamily(c.Configurations[0].family)
+	}
+	return part
 }
 
 // Points returns the values of each configuration.

@@ -33,7 +33,7 @@ func (c *Comparison) Conclusion() *Conclusion {
 	for i := range c.Configurations {
 		out.Standings = append(out.Standings, c.Configurations[i].Standing())
 	}
-	for _, i := range c.ascending() {
+	for _, i := range c.Ascending() {
 		if s := out.Standings[i]; s.Outcome == Decided {
 			out.addLead(s)
 		}

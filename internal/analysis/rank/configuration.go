@@ -13,6 +13,7 @@ type Configuration struct {
 	Values   dimension.Point // one for each of Comparison.Swept
 	Stored   dimension.Point // one for each of Comparison.Heads
 	Variants []Variant
+	family   *family // nil unless its tests share their error rate with those of others
 }
 
 // Texts returns the values of the swept settings as text.

@@ -20,7 +20,9 @@ func ConfirmedCrossovers(by By, results []*result.Result) (all []result.Crossove
 	if len(results) < least {
 		return nil
 	}
-	for _, c := range Compare(by, results).Applicable().Crossovers() {
+	compared := Compare(by, results).Applicable()
+	compared.setFamily(nil) // The correction over the series takes the place of that over a map.
+	for _, c := range compared.Crossovers() {
 		if c.before.confirmed() && c.after.confirmed() {
 			all = append(all, c.stored(by.Metric()))
 		}
@@ -46,10 +48,15 @@ func (s *streak) confirmed() bool {
 // test based on the batch means within the runs has many more. If both tests are possible, the result is twice
 // the smaller p-value (a Bonferroni correction).
 func (v *Variant) pValue(o *Variant) float64 {
+	tests := v.pValues(o, (*Variant).varianceWithinRuns)
+	return slices.Min(tests) * float64(len(tests))
+}
+
+// pValues returns the p-value of each of those tests that is possible.
+func (v *Variant) pValues(o *Variant, withinRuns func(*Variant) (variance float64, df int)) (tests []float64) {
 	if !o.Value.Known() {
-		return 0 // the lead exceeds clearLead
+		return []float64{0} // the lead exceeds clearLead
 	}
-	var tests []float64
 	add := func(lead, variance float64, df int) {
 		p := 0.0
 		if variance > 0 {
@@ -59,8 +66,8 @@ func (v *Variant) pValue(o *Variant) float64 {
 	}
 	// Welch's tests take the smaller of the two degrees of freedom.
 	difference := v.By.Sign() * (v.Value.Mean - o.Value.Mean)
-	x, xdf := v.varianceWithinRuns()
-	y, ydf := o.varianceWithinRuns()
+	x, xdf := withinRuns(v)
+	y, ydf := withinRuns(o)
 	if df := min(xdf, ydf); df > 0 && x+y > 0 {
 		add(difference, x+y, df)
 	}
@@ -69,7 +76,7 @@ func (v *Variant) pValue(o *Variant) float64 {
 	} else if tests == nil {
 		add(difference, varianceOf(v.Value, v.degrees())+varianceOf(o.Value, o.degrees()), min(v.degrees(), o.degrees()))
 	}
-	return slices.Min(tests) * float64(len(tests))
+	return tests
 }
 
 // varianceOf recovers the variance of a mean from its confidence interval, which has df degrees of

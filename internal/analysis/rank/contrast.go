@@ -45,7 +45,7 @@ func (c *Conclusion) Contrast(weaker []Variant) Contrast {
 }
 
 func (l *Lead) addIfBeats(conf *Configuration, v, o Variant) {
-	if v.Beats(&o) {
+	if conf.beats(&v, &o) {
 		l.Standings = append(l.Standings, Standing{Configuration: conf, Outcome: Decided, Leaders: []Variant{v}, Others: []Variant{o}})
 		l.Leaders = l.Standings[0].Leaders
 	}

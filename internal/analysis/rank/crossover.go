@@ -57,7 +57,7 @@ func (c *Comparison) Crossovers() (all []Crossover) {
 // that setting.
 func (c *Comparison) series(axis int) (all [][]*Configuration) {
 	at := map[string]int{}
-	for _, i := range c.ascending() {
+	for _, i := range c.Ascending() {
 		conf := &c.Configurations[i]
 		value := conf.Values[axis]
 		if !value.Numeric() || value.ClosedLoop() {
@@ -84,9 +84,9 @@ func crossoversOf(x, y string, line []*Configuration, axis int) (all []Crossover
 		if winner == nil || loser == nil || winner.Serializable() != loser.Serializable() {
 			continue
 		}
-		if loser.Beats(winner) {
+		if conf.beats(loser, winner) {
 			winner, loser = loser, winner
-		} else if !winner.Beats(loser) {
+		} else if !conf.beats(winner, loser) {
 			continue
 		}
 		if leader == loser.Name {

@@ -4,10 +4,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"testing"
 
-	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/testutil/oracle"
 	"interleave/reports/result"
@@ -98,24 +96,4 @@ func TestPValues(t *testing.T) {
 		}
 	}
 	want(t, "0", variant(ByThroughput, run("a", 3)).pValue(variant(ByThroughput, run("b", 1, none))))
-}
-
-func TestSpan(t *testing.T) {
-	// span describes where the settings that end in a star lie among all of them.
-	span := func(settings ...string) []string {
-		var runs []*result.Result
-		for _, s := range settings {
-			runs = append(runs, run("a "+strings.TrimSuffix(s, "*"), float64(strings.Count(s, "*"))))
-		}
-		c := compare(runs...).Conclusion()
-		found := c.Span(slices.DeleteFunc(c.Standings, func(s Standing) bool { return s.Variants[0].Value.Mean == 0 }))
-		return (&Configuration{Values: found}).Texts()
-	}
-	want(t, "[2 3]", span("ops=10", "ops=3*", "ops=2*", "ops=1"))
-	want(t, "[]", span("ops=10*", "ops=2*", "ops=3", "ops=1*"))
-	want(t, "[]", span("rate=0*", "rate=5*", "rate=6")) // a closed loop is not on the scale
-	want(t, "[4]", span("keys=1 ops=3", "keys=1 ops=4*", "keys=2 ops=3", "keys=2 ops=4*"))
-	want(t, "[]", span("keys=1 ops=1", "keys=1 ops=2*", "keys=2 ops=1", "keys=2 ops=2"))
-	want(t, "[]", span("keys=1 ops=1*", "keys=1 ops=2", "keys=2 ops=1", "keys=2 ops=2*"))
-	want(t, "false", dimension.Value{Setting: "mpl"}.Unlimited())
 }

@@ -14,7 +14,7 @@
 //
 // There is one test, [Variant.Beats], and everything else derives from it:
 //
-//	Variant.Beats ─┬─► Standing of a configuration ─┬─► the marks of a table
+//	Variant.Beats ─┬─► Standing of a configuration ─┬─► the marks of a table, and the Verdict of a map's cell
 //	               │                                └─► Conclusion ─► the one sentence
 //	               ├─► Pair that a search has chosen
 //	               └─► Crossover of two variants
@@ -24,7 +24,8 @@
 // A standing and a pair have an outcome and caveats. A variant that did other work than a rival cannot beat it.
 //
 // A lead must be statistically significant, and not negligible. The test is paired by seed if there are several seeds,
-// and otherwise uses the runs' own confidence intervals. docs/concepts/statistics.md describes it.
+// and otherwise uses the runs' own confidence intervals. If several settings are swept, the configurations share one error
+// rate; see family.go. docs/concepts/statistics.md describes the tests.
 //
 // The package also finds main overheads and the recommended fix. It returns typed values, and no text except the names
 // of variants; package ranktext puts them into words.

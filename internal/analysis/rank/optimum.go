@@ -23,7 +23,7 @@ func (c *Comparison) Sweeps(across func(dimension.Dimension) bool) []Sweep {
 
 func (c *Comparison) allSweeps(across func(dimension.Dimension) bool) (all []Sweep) {
 	at := map[string]int{}
-	for _, i := range c.ascending() {
+	for _, i := range c.Ascending() {
 		var rest Configuration
 		var point dimension.Point
 		for _, value := range c.Configurations[i].Values {

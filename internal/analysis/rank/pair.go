@@ -33,7 +33,7 @@ func (v *Variant) Versus(o *Variant, alpha float64) Pair {
 	case v.LacksSamples() || o.LacksSamples():
 		p.Outcome = Untested
 	case first.Ranked() && second.competes():
-		p.Outcome, _ = outcomeOf(both, alpha)
+		p.Outcome, _ = outcomeOf(both, func(x, y *Variant) bool { return x.beats(y, alpha) })
 	}
 	if p.Outcome != Decided {
 		p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both, both, alpha))

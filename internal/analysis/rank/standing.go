@@ -42,17 +42,17 @@ func (conf *Configuration) Standing() Standing {
 		s.Outcome = Untested
 	case len(rivals) > 1:
 		var leaders int
-		s.Outcome, leaders = outcomeOf(rivals, Alpha)
+		s.Outcome, leaders = outcomeOf(rivals, conf.beats)
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
 	}
 	return s
 }
 
 // outcomeOf returns the outcome among two or more variants in rank order, and the number of leaders.
-func outcomeOf(rivals []Variant, alpha float64) (outcome Outcome, leaders int) {
+func outcomeOf(rivals []Variant, beats func(v, o *Variant) bool) (outcome Outcome, leaders int) {
 	top := &rivals[0]
 	// The variants that top does not beat are level with it.
-	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return top.beats(&v, alpha) })
+	level := slices.DeleteFunc(slices.Clone(rivals), func(v Variant) bool { return beats(top, &v) })
 	differs := func(v Variant) bool { return top.Differs(&v) }
 	untested := func(v Variant) bool {
 		return differs(v) && !v.Value.Known() || v.TooShort() || v.LowerBound() && len(level) > 1
@@ -80,9 +80,6 @@ func (s Standing) Best() string {
 	}
 	return s.Leaders[0].Name
 }
-
-// LeadersDiffer reports whether the values of the leaders differ more than negligibly. REQUIRES: the outcome is Decided.
-func (s Standing) LeadersDiffer() bool { return s.Leaders[0].Differs(&s.Leaders[len(s.Leaders)-1]) }
 
 // Mark is the place of a variant in a standing.
 type Mark string

@@ -14,6 +14,8 @@ type Answer struct {
 	Sentence string
 	Critical []string // the findings that invalidate the sentence, and are shown with it
 	Facts    []string // what is needed to cite the result: its origin, version, workload, cluster and checks
+	TradeOff string   // what the lead costs in other metrics and what causes it, unless a table has both
+	Mapped   bool     // the map of who wins where precedes the tables
 	Tables   []Table
 	Caveats  []string // the other findings that qualify it
 }
@@ -63,7 +65,7 @@ type Mark string
 // The marks.
 const (
 	Best    Mark = "best"    // the value is significantly better than all that it is compared with
-	Tied    Mark = "tied"    // it shares the lead
+	Tied    Mark = "tied"    // it shares the lead, and differs only negligibly from the best value
 	Warning Mark = "warning" // it cannot be taken at face value
 )
 

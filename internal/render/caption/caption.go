@@ -44,6 +44,10 @@ func Main(files []string) (main []string) {
 	const few = 4
 	files = slices.Sorted(slices.Values(files))
 	kinds := mainKinds
+	// A map is the answer to its sweep, unless that compares the protocols at their best values.
+	if !slices.ContainsFunc(files, func(name string) bool { return strings.Contains(name, "-best") }) {
+		kinds = append([]string{"map.pdf"}, kinds...)
+	}
 	// Only an open loop with faults has a figure of its backlog.
 	if slices.ContainsFunc(files, func(name string) bool { return strings.HasPrefix(name, "over-time-backlog") }) {
 		kinds = append([]string{"over-time-commits", "over-time-backlog"}, kinds...)

@@ -10,6 +10,8 @@ func TestMainFigures(t *testing.T) {
 		{"aborts latency latency-cdf starvation throughput", "throughput aborts latency"},
 		{"aborts latency-a latency-b latency-c throughput", "throughput aborts"},
 		{"throughput metric-p90 time", "metric-p90 throughput"},
+		{"map-aborts.pdf map.pdf throughput.pdf", "map.pdf throughput.pdf"},
+		{"map.pdf throughput-best.pdf", "throughput-best.pdf"},
 		{"time keys", "keys time"},
 	} {
 		if got := strings.Join(Main(strings.Fields(c[0])), " "); got != c[1] {

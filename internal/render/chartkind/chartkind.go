@@ -4,5 +4,5 @@ package chartkind
 
 // All returns the kinds, in the order in which they are drawn.
 func All() []string {
-	return []string{"throughput", "aborts", "latency", "starvation", "time", "reasons", "keys", "over-time", "load-curve", "latency-cdf"}
+	return []string{"throughput", "aborts", "latency", "starvation", "time", "reasons", "keys", "over-time", "load-curve", "latency-cdf", "map"}
 }

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
@@ -138,9 +139,11 @@ func (w Writer) OfCaveats(caveats caveat.List) (all List) {
 		default:
 			advice = "; " + w.Wording.Render(c.Advice.Advise("use"))
 		}
-		all = append(all, Finding{
-			Kind: string(c.Kind), Severity: same.Severity(), Scope: caveattext.Scope(same), Remedy: c.Advice, Text: caveattext.Sentence(same, w.Wording, advice),
-		})
+		f := Finding{Kind: string(c.Kind), Severity: same.Severity(), Scope: caveattext.Scope(same), Remedy: c.Advice, Text: caveattext.Sentence(same, w.Wording, advice)}
+		if c.Scope != "" {
+			f.advice = input.Printable(advice)
+		}
+		all = append(all, f)
 	}
 	return all
 }

@@ -26,6 +26,9 @@ type Finding struct {
 	Remedy   note.Changes // the settings that would remove it, if they are known
 	Text     string       // includes the scope and the remedy; names may be in backquotes
 	Note     note.Note    // set if it is a note
+
+	// advice ends a sentence with the remedy. It is set for the caveats of a sweep, which has too many to state each in full.
+	advice string
 }
 
 // mark returns a few words for the kind.
@@ -104,23 +107,37 @@ func (l List) omittedLike(f *Finding, lowest note.Severity) (n int) {
 	return n
 }
 
-// byRemedy joins the findings of one severity that have the same remedy. The first one is stated in full.
+// byRemedy joins the findings of one severity that have the same remedy. The first one is stated in full, except in a
+// sweep, where each has only its mark.
 func (l List) byRemedy() (joined List) {
-	also := map[int][]string{}
+	also := map[int]List{}
 	for _, f := range l {
 		at := slices.IndexFunc(joined, func(o Finding) bool { return o.Remedy == f.Remedy && o.Severity == f.Severity })
 		if at < 0 || f.Remedy == (note.Changes{}) {
 			joined = append(joined, f)
 			continue
 		}
-		also[at] = append(also[at], strings.TrimSuffix(f.mark()+" ("+strings.Join(f.Scope, ", ")+")", " ()"))
+		also[at] = append(also[at], f)
 	}
 	for i := range joined {
-		if also[i] != nil {
-			joined[i].Text = strings.TrimSuffix(joined[i].Text, ".") + ". That also remedies: " + strings.Join(also[i], "; ") + "."
+		switch first := &joined[i]; {
+		case also[i] == nil:
+		case first.advice != "" && first.Severity < note.SeverityCritical:
+			first.Text = prose.Capitalized(append(List{*first}, also[i]...).marks()) + first.advice + "."
+		default:
+			first.Text = strings.TrimSuffix(first.Text, ".") + ". That also remedies: " + also[i].marks() + "."
 		}
 	}
 	return joined
+}
+
+// marks lists the marks of the findings with their scopes.
+func (l List) marks() string {
+	var all []string
+	for _, f := range l {
+		all = append(all, strings.TrimSuffix(f.mark()+" (`"+strings.Join(f.Scope, "`, `")+"`)", " (``)"))
+	}
+	return strings.Join(all, "; ")
 }
 
 // withDeparturesCounted replaces several departures from published designs by one finding that names their protocols.

@@ -39,6 +39,7 @@ type Page struct {
 	Answer   answer.Answer
 	Markers  map[string]template.HTML // by answer.Row.Series
 	Failures string                   // preformatted text on the runs that failed
+	Map      template.HTML            // see Switch
 	Charts   template.HTML            // those of the first screen
 	Picks    []Pick
 	Sections []Section // one without a body is omitted
@@ -87,6 +88,14 @@ func Parts(parts []answer.Part) (body template.HTML) {
 
 // Grid returns charts side by side, in as many rows as they need.
 func Grid(figures ...Figure) template.HTML { return render("grid", figures) }
+
+// Switch returns figures of which the reader sees one at a time, with a button for each name. A page can have only one.
+func Switch(names []string, figures []Figure) template.HTML {
+	return render("switch", struct {
+		Names   []string
+		Figures []Figure
+	}{names, figures})
+}
 
 // Legend returns a legend of the given entries.
 func Legend(entries ...template.HTML) template.HTML { return render("legend", entries) }

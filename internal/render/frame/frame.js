@@ -59,7 +59,7 @@
   };
 
   const distance = (box, x, y) => Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
-  document.addEventListener("pointermove", (e) => {
+  const point = (e) => {
     const picture = e.target.closest?.(".charts .picture");
     if (!picture) {
       const own = e.target.closest?.("[data-hint]");
@@ -76,7 +76,9 @@
     }
     if (text) show(text, e.clientX, e.clientY);
     else hide();
-  });
+  };
+  document.addEventListener("pointermove", point);
+  document.addEventListener("pointerdown", point); // a tap does not move
   document.addEventListener("scroll", hide, { passive: true });
 
   // A click on what belongs to a protocol picks it, as its box does.
@@ -86,7 +88,7 @@
   });
 
   // Arrows go from value to value, Enter picks the protocol, Escape ends it.
-  for (const picture of document.querySelectorAll(".charts .picture")) {
+  for (const picture of document.querySelectorAll(".charts .picture, .switch .picture")) {
     picture.tabIndex = 0;
     picture.addEventListener("blur", hide);
     picture.addEventListener("keydown", (e) => {

@@ -2,7 +2,7 @@ package ranktext
 
 import (
 	"math"
-	"strconv"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -18,7 +18,12 @@ import (
 // MarkedCell returns a variant's value with its place in a standing. If it has no rank, the reason takes the place of
 // its confidence interval.
 func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
-	cell := answer.Cell{Text: ValueCell(v), Mark: map[rank.Mark]answer.Mark{rank.MarkBest: answer.Best, rank.MarkShared: answer.Tied}[s.Mark(v)]}
+	cell := answer.Cell{Text: ValueCell(v)}
+	if mark := s.Mark(v); mark == rank.MarkBest {
+		cell.Mark = answer.Best
+	} else if mark == rank.MarkShared && slices.ContainsFunc(s.Tied(), func(o rank.Variant) bool { return o.Name == v.Name }) {
+		cell.Mark = answer.Tied
+	}
 	switch reason := Disqualification(s, v); {
 	case v.Exclusion() == rank.Undefined:
 		cell.Text = reason
@@ -55,35 +60,19 @@ func RowName(v *rank.Variant) string {
 	return v.Name
 }
 
-// LeaderCell names the leaders of a standing, or says why it has none, and gives the best value. Unless the table has
+// LeaderCell names the winner of a standing, or says why it has none, and gives the best value. Unless the table has
 // rivals anywhere, it gives only the value.
 func LeaderCell(s rank.Standing, rivals bool) answer.Cell {
-	const maxNamed = 2
-	top := &s.Contenders()[0]
-	cell := answer.Cell{Interval: ValueCell(top)}
-	switch {
+	switch top := &s.Contenders()[0]; {
 	case !top.Valid():
 		return MarkedCell(s, top)
 	case !rivals:
 		return answer.Cell{Text: ValueCell(top)}
-	case len(s.Leaders) > maxNamed:
-		cell.Text = "top " + strconv.Itoa(len(s.Leaders))
-	case s.Outcome == rank.Decided:
-		var names, values []string
-		for _, v := range s.Leaders {
-			names = append(names, RowName(&v))
-			values = append(values, ValueCell(&v))
-		}
-		cell.Text = strings.Join(names, ", ")
-		if s.LeadersDiffer() {
-			cell.Interval = strings.Join(values, " / ")
-		}
+	case s.Verdict() == rank.Won:
+		return answer.Cell{Text: RowName(top), Interval: ValueCell(top)}
+	case s.Verdict() == rank.Tied:
+		return answer.Cell{Text: Verdicts[rank.Tied], Interval: ValueCell(top)}
 	default:
-		cell.Text = leaderless[s.Outcome]
+		return answer.Cell{Interval: Verdicts[s.Verdict()]}
 	}
-	return cell
-}
-
-var leaderless = map[rank.Outcome]string{
-	rank.Tie: "tie", rank.Undecided: "no leader", rank.Untested: "untested", rank.Unlike: "no winner", rank.Uncontested: "no rival",
 }

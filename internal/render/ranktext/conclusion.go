@@ -57,6 +57,12 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	return []string{line.String() + ending}
 }
 
+// Winners is like Headline, but says who wins in each of the configurations even if one can choose among them.
+func Winners(c *rank.Conclusion) string {
+	t := Wording{asRows: true}.text(c)
+	return t.opened(t.outcome()).capitalized().String() + "."
+}
+
 // opening returns the conditions under which conclusions about the same results hold, or "".
 func (w Wording) opening(conclusions []*rank.Conclusion) string {
 	conditions := []string{w.Context}
@@ -134,7 +140,7 @@ func (t *conclusionText) outcome() Sentence {
 	case len(unlike) > 0:
 		return plain("there is no winner in " + title + t.where(unlike) + ", because the " + t.rivals() + " did different work")
 	case len(untested) > 0:
-		return plain("differences in " + title + " are untested" + t.where(untested) + ": " + whyUntested(untested))
+		return plain("there is too little data to compare the " + title + t.where(untested) + prefixed(": ", whyUntested(untested)))
 	case t.Contested():
 		return t.ties()
 	default:
@@ -150,7 +156,7 @@ func (t *conclusionText) exception() string {
 		return slices.ContainsFunc(sole, func(l rank.Lead) bool { return s.Best() != "" || s.Mark(&l.Leaders[0]) == rank.MarkShared })
 	})
 	switch {
-	case len(sole) > 0 && len(lost) > 0:
+	case len(sole) > 0 && len(lost) > 0 && len(t.Swept) < 2: // A map names them in their cells.
 		return "; others share the lead" + t.where(lost)
 	case len(unranked) > 0 && t.Contested():
 		return "; each " + exclusionVerb(unranked) + t.where(unranked)
@@ -167,23 +173,49 @@ func (t *conclusionText) unlessEverywhere(standings []rank.Standing) string {
 }
 
 // where says in which configurations a statement holds, as in " for theta 0.6 to 1.2". It counts them unless they are
-// adjacent values of one setting, and returns "" if nothing is swept.
+// a range of the swept settings or, in a map, lie mainly in one. It returns "" if nothing is swept.
 func (t *conclusionText) where(standings []rank.Standing) string {
-	_, oneDistribution := t.Shared("distribution")
-	switch span := t.Span(standings); {
+	switch {
 	case len(t.Standings) == 1:
 		return ""
 	case len(standings) == len(t.Standings):
 		return " in every configuration"
-	case len(span) == 1 && (!span[0].Zipfian() || !oneDistribution):
-		return " for " + cmp.Or(PointTitle(span), "no "+span[0].Dimension().Name())
-	case span != nil && (span[0].Dimension() != dimension.Keys || span[0].Zipfian() && onlyZipfianSkew(t.Comparison)):
-		ends := slices.Compact([]string{span[0].Tick(), span[len(span)-1].Tick()})
-		return " for " + dimension.Axis{Dimension: span[0].Dimension()}.Name() + " " + strings.Join(ends, " to ")
+	}
+	region, counted := t.Region(standings, len(t.SoleLeads()) > 1), " in "+prose.OfAll(len(standings), len(t.Standings), "configurations")
+	var boxes []string
+	worded, isMap := true, len(t.Swept) > 1
+	for _, box := range region.Boxes {
+		var spans []string
+		for _, values := range box {
+			spans = append(spans, t.span(values))
+		}
+		boxes, worded = append(boxes, " for "+strings.Join(spans, " with ")), worded && spans != nil && !slices.Contains(spans, "")
+	}
+	switch {
+	case worded && region.Exact:
+		return strings.Join(boxes, " and")
 	case len(standings) == 1:
 		return " for " + Title(standings[0].Configuration)
+	case worded && region.Most && isMap:
+		return " mainly" + strings.Join(boxes, " and")
+	case isMap && 2*len(standings) <= len(t.Standings):
+		return counted + " (such as " + shortTitle(t.Comparison, standings[len(standings)-1].Configuration) + ")"
 	default:
-		return " in " + prose.OfAll(len(standings), len(t.Standings), "configurations")
+		return counted
+	}
+}
+
+// span names adjacent values of a setting, or returns "" if they have no short name.
+func (t *conclusionText) span(values []dimension.Value) string {
+	_, oneDistribution := t.Shared("distribution")
+	switch first := values[0]; {
+	case len(values) == 1 && (!first.Zipfian() || !oneDistribution):
+		return cmp.Or(PointTitle(values), "no "+first.Dimension().Name())
+	case len(dimension.Scales(values)) == 1 && (first.Dimension() != dimension.Keys || first.Zipfian() && onlyZipfianSkew(t.Comparison)):
+		ends := slices.Compact([]string{first.Tick(), values[len(values)-1].Tick()})
+		return dimension.Axis{Dimension: first.Dimension()}.Name() + " " + strings.Join(ends, " to ")
+	default:
+		return ""
 	}
 }
 
@@ -197,7 +229,9 @@ func (t *conclusionText) soleLeads() Sentence {
 	case len(leads) == 1:
 		return clauses[0].add(prefixed(", by ", margin))
 	case len(leads) > maxLeaders:
-		return plain("the " + t.rival() + " with the " + Superlative(t.By) + " depends on the settings")
+		most := slices.MaxFunc(leads, func(x, y rank.Lead) int { return len(x.Standings) - len(y.Standings) })
+		line := plain("the " + t.rival() + " with the " + Superlative(t.By) + " depends on the settings; ")
+		return append(line, t.wording.names(most.Leaders).add(" has it"+t.where(most.Standings))...)
 	}
 	for _, l := range leads[1:] {
 		clauses = append(clauses, t.wording.names(l.Leaders).add(t.where(l.Standings)))
@@ -222,10 +256,16 @@ func largestMarginText(l rank.Lead) string {
 
 // marginText formats the largest margin of a lead over the runner-up, or returns "" if it has none.
 func marginText(l rank.Lead) string {
-	switch m, ok := l.Margin(); {
-	case !ok:
+	m, ok := l.Margin()
+	if !ok {
 		return ""
-	case l.Leaders[0].By.Metric().Unit == metric.Share:
+	}
+	return formatMargin(l.Leaders[0].By, m)
+}
+
+func formatMargin(by rank.By, m rank.Margin) string {
+	switch {
+	case by.Metric().Unit == metric.Share:
 		return prose.Unbroken(units.Points(m.Difference))
 	case m.Factor == 0:
 		return ""
@@ -271,10 +311,13 @@ var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.By
 
 func (t *conclusionText) ties() Sentence {
 	level, about := t.Having(rank.Tie, rank.Undecided), " in "+t.By.Metric().Title()
+	open := slices.DeleteFunc(slices.Clone(level), func(s rank.Standing) bool { return s.Verdict() != rank.TooLittleData })
 	occurs := func(s rank.Standing) bool {
 		return slices.ContainsFunc(s.Variants, func(v rank.Variant) bool { return v.Undefined || v.Value.Mean != 0 })
 	}
 	switch {
+	case len(t.Swept) > 1 && len(open) > 0:
+		return plain("no lead" + about + " is significant; there is too little data" + t.where(open))
 	case len(t.Having(rank.Undecided)) > 0:
 		return plain("no lead" + about + " is significant" + t.unlessEverywhere(level))
 	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
@@ -286,7 +329,7 @@ func (t *conclusionText) ties() Sentence {
 	}
 }
 
-// whyUntested returns the most specific reason that holds for all the standings.
+// whyUntested returns the most specific reason that holds for all the standings, or "".
 func whyUntested(standings []rank.Standing) string {
 	everywhere := func(holds func(*rank.Variant) bool) bool {
 		return !slices.ContainsFunc(standings, func(s rank.Standing) bool {
@@ -303,7 +346,7 @@ func whyUntested(standings []rank.Standing) string {
 	case everywhere((*rank.Variant).LowerBound):
 		return "a peak is only a lower bound"
 	default:
-		return "there is too little data"
+		return ""
 	}
 }
 

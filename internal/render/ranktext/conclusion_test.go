@@ -151,11 +151,11 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 	}{
 		{
 			[]*result.Result{run("2pl", 8, 1756, 1), run("occ", 8, 1766, 1, short)},
-			"~1,766/s Differences in throughput are untested: the runs are too short.",
+			"~1,766/s There is too little data to compare the throughput: the runs are too short.",
 		},
 		{
 			[]*result.Result{run("2pl", 8, 1225, 1, plateau), run("occ", 8, 1119, 1, knee)},
-			"≥1,119/s At peak load, differences in throughput are untested: a peak is only a lower bound. Lower bound: further clients of `occ` mostly wait in backoff, but may add up to 20% to its peak.",
+			"≥1,119/s At peak load, there is too little data to compare the throughput: a peak is only a lower bound. Lower bound: further clients of `occ` mostly wait in backoff, but may add up to 20% to its peak.",
 		},
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)

@@ -67,7 +67,7 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 		best.Interval = "(edge of the range)"
 	}
 	if o.Outcome == rank.Untested { // A value that could not be tested is no tie.
-		return []answer.Cell{best, {Text: "untested"}}
+		return []answer.Cell{best, {Text: Verdicts[rank.TooLittleData]}}
 	}
 	var tied []string
 	for i := range o.Tied {

@@ -104,9 +104,9 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 	case everywhere(rank.Unlike):
 		return plain("there is no winner, because the " + t.rivals() + " did different work")
 	case everywhere(rank.Untested) && slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil }):
-		return plain("the differences are untested, because " + whyUntested(t.Standings))
+		return plain("there is too little data to compare the " + t.rivals() + prefixed(", because ", whyUntested(t.Standings)))
 	case everywhere(rank.Untested):
-		return plain("the differences are untested, because confidence intervals are missing")
+		return plain("there is too little data to compare the " + t.rivals() + ", because confidence intervals are missing")
 	case len(t.Standings) == 1 && len(conclusions) > 1:
 		return t.before(plain("no other metric has a clear leader"))
 	default:

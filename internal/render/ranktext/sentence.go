@@ -17,6 +17,7 @@ type Wording struct {
 	Context string
 
 	ofValues bool // the variants are values of settings; see rank.Choice
+	asRows   bool // a variant has only the short name that it has in a map
 }
 
 // besideTable is the wording of the terminal and the HTML report, whose tables use the registered names.
@@ -88,6 +89,9 @@ func joinClauses(clauses []Sentence) Sentence {
 func (w Wording) name(v *rank.Variant) Sentence {
 	if w.ofValues {
 		return plain(prose.Quoted(v.Name))
+	}
+	if w.asRows {
+		return plain(prose.Quoted(shortName(*v)))
 	}
 	protocol := v.Runs[0].Settings().ProtocolLabel
 	full, details := label.ProtocolName(protocol), v.Details

@@ -59,8 +59,8 @@ func shortTitle(c *rank.Comparison, conf *rank.Configuration) string {
 	switch {
 	case len(c.Configurations) == 1:
 		return ""
-	case len(c.Swept) == 1 && conf.Values[0].Zipfian() && onlyZipfianSkew(c):
-		return "theta " + conf.Values[0].Keys.Theta
+	case conf.Values[0].Zipfian() && onlyZipfianSkew(c):
+		return "theta " + conf.Values[0].Keys.Theta + prefixed(", ", PointTitle(conf.Values[1:]))
 	default:
 		return Title(conf)
 	}

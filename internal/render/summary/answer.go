@@ -37,7 +37,15 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 		a.Sentence = strings.TrimSuffix(a.Sentence, ".") + medianError(c, model.Comparison) + "."
 		t.addBesideMain(predictionColumn(model.Comparison))
 	}
-	a.Tables = []answer.Table{t.table()}
+	if a.Mapped = hasMap(t.Comparison); !a.Mapped {
+		a.Tables = []answer.Table{t.table()}
+	} else if values := *t; !t.isGrid() { // Those of a small sweep fit beside its map, which has the other main metrics.
+		values.others = t.others[len(otherMetrics(t.Comparison)):]
+		a.Tables = []answer.Table{values.table()}
+	}
+	if !t.hasAllMetrics() && t.others != nil {
+		a.TradeOff = ranktext.TradeOff(t.Conclusion(), t.others)
+	}
 	a.Critical, a.Caveats = s.find(t.caveats()...).found.Sentences(note.SeverityWarning)
 	if worst, in := c.WorstStarvation(); in != nil && len(worst.Run.Classes) > 1 && !worst.Unremarkable() {
 		sentences = append(sentences, prose.BindUnits(ranktext.WorstStarvation(c))+".") // The table does not name the class.

@@ -11,7 +11,6 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
@@ -68,10 +67,10 @@ func TestLargeAnswersSayWhatTheyOmit(t *testing.T) {
 	var grid, rows []*result.Result
 	for i := range 20 {
 		settings := fmt.Sprintf(`"keys":%d,"ops":%%d`, 100+i)
-		grid = slices.Concat(grid, curve("2pl", settings, 900, 100), curve("to", settings, 800, 200))
+		grid = slices.Concat(grid, curve("2pl", settings, 900, 100))
 		rows = append(rows, curve(fmt.Sprint("p", i), `"ops":%d`, float64(100*(i+1)))...)
 	}
-	wantAnswer(t, grid, "119 | 2PL 900 | TO 200", "showing 12 of 20 rows")
+	wantAnswer(t, grid, "119 | 900 | 100", "showing 12 of 20 rows")
 	wantAnswer(t, rows, "p19 | 2,000 ±20 [best]", "showing 12 of 20 rows")
 }
 
@@ -100,7 +99,7 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 func TestAnUntestedValueIsNoTie(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"clients":%d`, 900, 100), curve("to", `"clients":%d`, 500, 600))
 	runs[0].Confidence.Throughput.Half = stats.NoInterval
-	wantAnswer(t, runs, "2PL | 2 (edge of the range) | untested |", "`2pl` may do better beyond clients 2")
+	wantAnswer(t, runs, "2PL | 2 (edge of the range) | too little data |", "`2pl` may do better beyond clients 2")
 }
 
 func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {
@@ -123,12 +122,14 @@ func TestPoliciesKeepTheirRows(t *testing.T) {
 	wantAnswer(t, slices.Concat(victim("oldest", 500), victim("youngest", 400), curve("to", `"ops":%d`, 300)), "oldest | 500", "youngest | 400")
 }
 
-func TestSharedLeadersHaveTheirOwnValues(t *testing.T) {
-	var runs []*result.Result
-	for protocol, throughput := range []float64{500, 450, 10} {
-		runs = append(runs, fake.Point(fmt.Sprint("p", protocol), `"ops":1`, 1, throughput, 100))
-	}
-	if got := ranktext.LeaderCell(rank.Conclude(rank.By{}, runs).Standings[0], true); got.Text+" "+got.Interval != "p0, p1 500 / 450" {
-		t.Error(got)
+func TestOnlyNegligibleDifferencesAreMarkedAsTied(t *testing.T) {
+	for second, want := range map[float64]int{495: 2, 450: 0} { // order: independent cases
+		var runs []*result.Result
+		for protocol, throughput := range []float64{500, second, 10} {
+			runs = append(runs, fake.Point(fmt.Sprint("p", protocol), `"ops":1`, 1, throughput, 100))
+		}
+		if a := Answer(viewOf(runs), nil); strings.Count(fmt.Sprint(a.Tables[0].Rows), "tied") != want || !strings.Contains(a.Sentence, "share the lead") {
+			t.Errorf("want %d marks in %+v", want, a)
+		}
 	}
 }

@@ -2,10 +2,12 @@ package summary
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
@@ -37,51 +39,124 @@ func gridTitle(c *rank.Comparison) string {
 	}
 }
 
-// leaders returns a table of at most the given size, with the leader of a configuration in each cell. The last swept
-// dimension gives the columns, and the others the rows. REQUIRES: at least two are swept.
-func leaders(c *rank.Comparison, crossovers []rank.Crossover, maxRows, maxColumns int) answer.Table {
-	last := len(c.Swept) - 1
-	x := dimension.Axis{Dimension: c.Configurations[0].Values[last].Dimension(), Discrete: true}
-	allRows, allColumns := x.Panels(c.Points()), slices.Concat(dimension.Scales(dimension.Along(c.Points(), x.Dimension))...)
+// Grid arranges the standings of a sweep of several settings for a map, or for a table in the terminal. The last swept
+// dimension gives the columns, and the others the rows. Both are in ascending order.
+type Grid struct {
+	*rank.Conclusion
+	Title   string
+	Across  GridAxis
+	Down    []GridAxis
+	Cells   [][]*rank.Standing // by row and column; nil if that combination did not run
+	Omitted string             // says how many rows and columns it has, unless it has all
+}
+
+// GridAxis is a swept dimension, with a label for each row or column.
+type GridAxis struct {
+	dimension.Axis
+	Labels []string
+}
+
+func gridAxis(values []dimension.Value) GridAxis {
+	name, labels := axis(values)
+	return GridAxis{dimension.Axis{Dimension: values[0].Dimension(), Discrete: name != "theta"}, labels}
+}
+
+// newGrid returns a grid of at most the given size. REQUIRES: at least two dimensions are swept.
+func newGrid(c *rank.Conclusion, maxRows, maxColumns int) Grid {
+	last, crossovers := len(c.Swept)-1, c.Crossovers()
+	allColumns := c.Along(last)
+	var allRows []dimension.Point
+	for _, i := range c.Ascending() {
+		allRows = append(allRows, c.Configurations[i].Values[:last])
+	}
+	allRows = slices.CompactFunc(allRows, slices.Equal)
 	columns := sampledAround(allColumns, maxColumns, crossovers, last, func(v dimension.Value) dimension.Value { return v })
 	rows := layout.Sampled(allRows, maxRows)
 	if last == 1 {
-		rows = sampledAround(allRows, maxRows, crossovers, 0, func(p dimension.Panel) dimension.Value { return p.Rest[0] })
+		rows = sampledAround(allRows, maxRows, crossovers, 0, func(p dimension.Point) dimension.Value { return p[0] })
 	}
-	t := answer.Table{Title: gridTitle(c), Names: last, Rows: make([]answer.Row, len(rows))}
-	for d := range last {
-		var values []dimension.Value
-		for _, p := range rows {
-			values = append(values, p.Rest[d])
-		}
-		setting, labels := axis(values)
-		t.Heads = append(t.Heads, setting)
-		for i := range rows {
-			t.Rows[i].Cells = append(t.Rows[i].Cells, answer.Cell{Text: labels[i]})
-		}
+	g := Grid{Conclusion: c, Title: gridTitle(c.Comparison), Across: gridAxis(columns)}
+	g.Omitted = omitted(prose.OfAll(len(columns), len(allColumns), "columns"), prose.OfAll(len(rows), len(allRows), "rows"))
+	for _, v := range rows[0] {
+		g.Down = append(g.Down, gridAxis(dimension.Along(rows, v.Dimension())))
 	}
-	across, heads := axis(columns)
-	t.Heads[last-1] += ` \ ` + across
-	t.Heads = append(t.Heads, heads...)
-	rivals := hasRivals(c)
-	for i, p := range rows {
-		for _, column := range columns {
-			var cell answer.Cell
-			if at := slices.Index(p.Xs, column); at >= 0 {
-				cell = ranktext.LeaderCell(c.Configurations[p.Members[at]].Standing(), rivals)
+	for _, row := range rows {
+		cells := make([]*rank.Standing, len(columns))
+		for i, s := range c.Standings {
+			if at := slices.Index(columns, s.Values[last]); at >= 0 && slices.Equal(s.Values[:last], row) {
+				cells[at] = &c.Standings[i]
 			}
-			t.Rows[i].Cells = append(t.Rows[i].Cells, cell)
 		}
+		g.Cells = append(g.Cells, cells)
 	}
-	t.Note = omitted(prose.OfAll(len(columns), len(allColumns), "columns"), prose.OfAll(len(rows), len(allRows), "rows"))
+	return g
+}
+
+// Maps returns a grid for each main metric, beginning with the ranked one. It returns nil unless the view compares
+// rivals under several swept settings. They show the comparison of Answer if that is a map.
+func Maps(v *rank.View) (all []Grid) {
+	const maxCells = 24 // along each axis
+	c := v.Comparison
+	if judged := runset.WithoutPredictions(v.Results); len(judged) < len(v.Results) {
+		c = rank.Compare(v.By, judged)
+	}
+	if len(c.Swept) < 2 || c.JudgedByFaults() {
+		return nil
+	}
+	c = c.Applicable()
+	if choice := c.Choice(); choice != nil && choice.Summarizes() && len(choice.Swept) > 1 {
+		c = choice.Comparison
+	}
+	if !hasMap(c) {
+		return nil
+	}
+	for _, conclusion := range append([]*rank.Conclusion{c.Conclusion()}, otherMetrics(c)...) {
+		all = append(all, newGrid(conclusion, maxCells, maxCells))
+	}
+	return all
+}
+
+func hasMap(c *rank.Comparison) bool { return len(c.Swept) > 1 && !c.JudgedByFaults() && hasRivals(c) }
+
+// table returns the marks of the map as text or, if there are no rivals, the values.
+func (g Grid) table() answer.Table {
+	t := answer.Table{Title: g.Title, Names: len(g.Down), Note: g.Omitted}
+	for _, a := range g.Down {
+		t.Heads = append(t.Heads, a.Name())
+	}
+	t.Heads[t.Names-1] += ` \ ` + g.Across.Name()
+	t.Heads = append(t.Heads, g.Across.Labels...)
+	rivals := hasRivals(g.Comparison)
+	for i, standings := range g.Cells {
+		var cells []answer.Cell
+		for _, a := range g.Down {
+			cells = append(cells, answer.Cell{Text: a.Labels[i]})
+		}
+		for _, s := range standings {
+			switch {
+			case s == nil:
+				cells = append(cells, answer.Cell{})
+			case rivals:
+				cells = append(cells, ranktext.MapCell(*s))
+			default:
+				cells = append(cells, ranktext.LeaderCell(*s, false))
+			}
+		}
+		t.Rows = append(t.Rows, answer.Row{Cells: cells})
+	}
 	return t
 }
 
-// grid returns the table of leaders, with as many columns as fit.
+// grid returns the table of a grid, with as many columns as fit.
 func (w *bodyWriter) grid(room int) string {
-	for n := min(len(w.Configurations), w.Width/minColumnWidth); ; n-- {
-		if t := leaders(w.Comparison, w.crossovers, max(2, room-5), n); n <= 2 || t.Plain().OneLine(w.Width) {
-			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + seeDetails(w.Printer, t.Note)
+	c, legend := w.Conclusion(), ""
+	if hasRivals(w.Comparison) {
+		legend = w.Wrap(ranktext.MapLegend(c))
+	}
+	rows := max(2, room-5-strings.Count(legend, "\n"))
+	for n := min(len(w.Along(len(w.Swept)-1)), w.Width/minColumnWidth); ; n-- {
+		if t := newGrid(c, rows, n).table(); n <= 2 || t.Plain().OneLine(w.Width) {
+			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + legend + seeDetails(w.Printer, t.Note)
 		}
 	}
 }

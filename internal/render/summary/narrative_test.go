@@ -64,7 +64,7 @@ func TestOverviewAnswer(t *testing.T) {
 			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9),
 		},
 		"No lead in throughput is significant.": {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
-		"Differences in throughput are untested: a confidence interval is missing.": {
+		"There is too little data to compare the throughput: a confidence interval is missing.": {
 			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, stats.NoInterval),
 		},
 		"Optimistic concurrency control (`occ`) has the highest throughput in every configuration, by up to 1.7×.": {

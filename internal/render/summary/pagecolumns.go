@@ -36,22 +36,30 @@ func secondaryColumn(conclusion *rank.Conclusion) pageColumn {
 	c := metricColumn(conclusion)
 	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
 		cell := c.cell(conf, v)
-		if cell.Mark == answer.Best && conclusion.Standings[conf].Leaders[0].FlatteredBy() == 0 {
+		if cell.Mark == answer.Best && conclusion.Standings[conf].FairWinner() != nil {
 			return answer.Cell{Text: cell.Text, Mark: answer.Best}
 		}
 		return answer.Cell{Text: cell.Text}
 	}}
 }
 
+// otherMetrics returns the conclusions in the main metrics other than the ranked one.
+func otherMetrics(c *rank.Comparison) (all []*rank.Conclusion) {
+	for _, m := range plot.MainFor(result.HasDeadlines(c.Results...)) {
+		if other := c.Under(m.By); other.By.Metric() != c.By.Metric() {
+			all = append(all, other.Conclusion())
+		}
+	}
+	return all
+}
+
 // addMetrics adds the ranked metric, and the given kind of column for each of the other main metrics.
 func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 	t.main = metricColumn(t.Conclusion())
 	t.columns = append(t.columns, t.main)
-	for _, m := range plot.MainFor(result.HasDeadlines(t.Results...)) {
-		if other := t.Under(m.By); other.By.Metric() != t.By.Metric() {
-			t.others = append(t.others, other.Conclusion())
-			t.columns = append(t.columns, column(t.others[len(t.others)-1]))
-		}
+	t.others = otherMetrics(t.Comparison)
+	for _, other := range t.others {
+		t.columns = append(t.columns, column(other))
 	}
 	if showsFailed(t.Comparison) {
 		t.columns = append(t.columns, textColumn(result.FailedMetric.Title(), failedColumn.cell))

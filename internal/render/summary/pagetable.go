@@ -21,7 +21,7 @@ const pageRows, pageColumns = 12, 7
 //
 //	byRow     a row for each variant of each configuration, and a column for each metric
 //	along     a column for each configuration, with the main value of each variant, and the leaders in the other metrics
-//	leaders   a cell for each configuration, with its leader
+//	Grid      a cell for each configuration; if there are rivals, the caller draws it as a map
 type pageTable struct {
 	*rank.Comparison
 	view    *rank.View   // has the series of the charts
@@ -83,9 +83,7 @@ func (t *pageTable) edge() []string {
 }
 
 func (t *pageTable) table() (out answer.Table) {
-	const maxGroups = 3 // More configurations are easier to compare side by side.
-	confs, rows := len(t.Configurations), len(t.Rows())
-	if confs == 1 || confs <= maxGroups && rows > 1 && confs*(rows+1) <= pageRows {
+	if t.hasAllMetrics() {
 		out = t.byRow(pageRows)
 	} else {
 		out = t.condensed()
@@ -96,13 +94,20 @@ func (t *pageTable) table() (out answer.Table) {
 	return out
 }
 
+// hasAllMetrics reports whether the table has the form byRow.
+func (t *pageTable) hasAllMetrics() bool {
+	const maxGroups = 3 // More configurations are easier to compare side by side.
+	confs, rows := len(t.Configurations), len(t.Rows())
+	return confs == 1 || confs <= maxGroups && rows > 1 && confs*(rows+1) <= pageRows
+}
+
 func (t *pageTable) isGrid() bool {
 	return len(t.Swept) > 1 && len(t.Configurations) > pageColumns && !t.JudgedByFaults()
 }
 
 func (t *pageTable) condensed() answer.Table {
 	if t.isGrid() {
-		return leaders(t.Comparison, t.Crossovers(), pageRows, pageColumns)
+		return newGrid(t.Conclusion(), pageRows, pageColumns).table()
 	}
 	return t.along()
 }
@@ -117,11 +122,18 @@ func (t *pageTable) indexes() (all []int) {
 
 // symbols explains the marks of a table that has a row for each variant.
 func (t *pageTable) symbols(table answer.Table) string {
-	var marks, intervals, weaker string
+	var best, tied, verdicts, intervals, weaker string
 	for _, row := range table.Rows {
-		if slices.ContainsFunc(row.Cells, func(c answer.Cell) bool { return c.Mark == answer.Best || c.Mark == answer.Tied }) {
-			marks = "best: beats all its rivals · tied: not significantly behind the top"
+		for _, c := range row.Cells {
+			if c.Mark == answer.Best {
+				best = "best: beats all its rivals"
+			} else if c.Mark == answer.Tied {
+				tied = "tied: negligibly behind the top"
+			}
 		}
+	}
+	if !t.hasAllMetrics() && len(t.others) > 0 && hasRivals(t.Comparison) {
+		verdicts = ranktext.VerdictLegend
 	}
 	for _, v := range t.Rows() {
 		if v.Value.Known() {
@@ -131,7 +143,7 @@ func (t *pageTable) symbols(table answer.Table) string {
 			weaker = "* " + ranktext.WeakerHeading
 		}
 	}
-	return prose.DotList([]string{marks, intervals, weaker})
+	return prose.DotList([]string{best, tied, verdicts, intervals, weaker})
 }
 
 func (t *pageTable) byRow(maxVariants int) answer.Table {
@@ -180,7 +192,7 @@ func (t *pageTable) along() answer.Table {
 	for _, v := range rows {
 		add(t.row(&v), func(conf int) answer.Cell { return t.mainCell(conf, v.Name) })
 	}
-	if t.others != nil {
+	if len(t.others) > 0 {
 		out.Rows = append(out.Rows, answer.Row{Heading: "Other metrics"})
 	}
 	for _, other := range t.others {
@@ -231,18 +243,23 @@ func (t *pageTable) ordered(variants []rank.Variant) []rank.Variant {
 	return rank.InRowOrder(variants)
 }
 
-// row starts the row of a variant. Its series is that of the same runs in the view, which may arrange them differently.
+// row starts the row of a variant.
 func (t *pageTable) row(v *rank.Variant) answer.Row {
-	row := answer.Row{Cells: answer.Cells(ranktext.RowName(v))}
+	row := answer.Row{Series: SeriesOf(t.view, v), Cells: answer.Cells(ranktext.RowName(v))}
 	if !v.Serializable() {
 		row.Cells[0].Text += " *"
 	}
-	for _, conf := range t.view.Configurations {
+	return row
+}
+
+// SeriesOf returns the series of a variant's runs in a view, which may arrange them differently.
+func SeriesOf(view *rank.View, v *rank.Variant) (id string) {
+	for _, conf := range view.Configurations {
 		for _, o := range conf.Variants {
 			if x, y := v.Runs[0], o.Runs[0]; x.Command == y.Command && x.Measured == y.Measured && x.Row == y.Row && bytes.Equal(x.Spec, y.Spec) {
-				row.Series = o.ID
+				id = o.ID
 			}
 		}
 	}
-	return row
+	return id
 }

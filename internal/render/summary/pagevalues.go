@@ -10,7 +10,7 @@ import (
 // Values returns the main metrics of some runs of a view, and their availability if they have faults. Unlike the table
 // of Answer, these have a row for every variant of every configuration.
 func Values(v *rank.View, runs []*result.Result) []answer.Table {
-	c := rank.Arrange(v.By, runs)
+	c := v.Part(runs)
 	metrics := &pageTable{Comparison: c, view: v}
 	metrics.addMetrics(metricColumn)
 	if !c.Faulted() {

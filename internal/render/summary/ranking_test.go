@@ -34,7 +34,7 @@ func TestCrossoverOfTwoSettings(t *testing.T) {
 	if got := fmt.Sprint(rank.ConfirmedCrossovers(rank.ByThroughput, all)); got != want {
 		t.Errorf("got %s", got)
 	}
-	if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(oneLine(got), "and b for zipfian keys (theta 0.9), fsync 2ms.") {
+	if got := rankedSummary(t, rank.ByThroughput, all); !strings.Contains(oneLine(got), "and b for theta 0.9 with fsync 2ms.") {
 		t.Error(got)
 	}
 }

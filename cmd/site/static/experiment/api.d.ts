@@ -14,6 +14,8 @@ export interface Answer {
 	Sentence: string
 	Critical: Array<string>
 	Facts: Array<string>
+	TradeOff: string
+	Mapped: boolean
 	Tables: Array<Table>
 	Caveats: Array<string>
 }
@@ -93,6 +95,17 @@ export interface FinishedJob {
 export interface Job {
 	index: number
 	job: string
+}
+
+export interface MapCell {
+	left: number
+	top: number
+	width: number
+	height: number
+	lines: Array<string>
+	page: number
+	point: number
+	timelines?: string
 }
 
 export interface Mark {
@@ -224,6 +237,7 @@ export interface Victim {
 export interface View {
 	answer: Answer
 	series?: Record<string, Series>
+	maps: Array<WinnerMap>
 	pages: Array<Page>
 	focus: number
 	failures: Array<Block>
@@ -231,4 +245,11 @@ export interface View {
 	notes?: Array<string>
 	more_notes?: Array<string>
 	names_settings?: boolean
+}
+
+export interface WinnerMap {
+	metric: string
+	sentence: string
+	chart: Chart
+	cells: Array<MapCell>
 }

@@ -18,10 +18,13 @@ export class Cursor {
 	constructor(onChange) { this.#onChange = onChange }
 
 	/**
-	 * Returns the index of the point under the cursor.
-	 * @param {import('./api.js').SweepAxis} sweep
+	 * Returns the index of the point under the cursor or, on a page of bars, that of the selected group.
+	 * @param {import('./api.js').SweepAxis} [sweep]
 	 */
-	index({points, cursor}) { return Math.min(this.#hovered ?? this.#selected ?? cursor, points.length - 1) }
+	index(sweep) { return sweep ? Math.min(this.#hovered ?? this.#selected ?? sweep.cursor, sweep.points.length - 1) : this.#selected ?? 0 }
+
+	/** @param {number} point */
+	select(point) { this.#selected = point }
 
 	/**
 	 * Returns the attributes that make an element, which spans the axis, move the cursor.

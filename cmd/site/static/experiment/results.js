@@ -6,9 +6,10 @@ import {barChart} from './bars.js'
 import {paragraph, renderBlocks, table, withNames} from './blocks.js'
 import {Cursor} from './cursor.js'
 import {lineChart} from './lines.js'
+import {winnerMap} from './map.js'
 import {menu} from './menu.js'
 
-/** @import {Chart, ChartFile, Page, Step, View} from './api.js' */
+/** @import {Chart, ChartFile, MapCell, Page, Step, View} from './api.js' */
 /** @import {Child} from '../lib/dom.js' */
 
 const formats = ['svg', 'pdf', 'csv']
@@ -21,6 +22,7 @@ export class Results {
 	/** @type {number | undefined} */
 	#pageIndex
 	#cursor
+	#metric = 0 // of the map
 
 	/** @param {{onChange: () => void, onDownload: (file: string) => void, onVictim: import('./series.js').OnVictim}} handlers */
 	constructor({onChange, onDownload, onVictim}) {
@@ -33,6 +35,7 @@ export class Results {
 	/** Prepares for another experiment. */
 	reset() {
 		this.#pageIndex = undefined
+		this.#metric = 0
 		this.#cursor = new Cursor(this.#onChange)
 	}
 
@@ -47,10 +50,13 @@ export class Results {
 			this.#charts(charts, page),
 			blocks.length > 0 && h('div', {class: 'card blocks'}, renderBlocks(blocks, view)),
 		]
+		const map = view.maps.length > 0 ? this.#map(view, page) : undefined, mapped = view.answer.Mapped
 		const sections = [...page.sections.map(section => ({title: section.title, body: content(section)})), ...notes(view)]
+		if (map && !mapped) sections.unshift({title: 'Who wins where', body: [h('div', {class: 'card answer'}, map.picture, h('div', {class: 'beside'}, map.details))]})
 		return [
 			h('h1', {class: stale ? 'muted' : undefined}, withNames(view.answer.Sentence)),
 			...view.answer.Critical.map(text => h('p', {class: stale ? 'muted' : 'bad'}, withNames(text))),
+			view.answer.TradeOff && h('p', {class: stale ? 'trade-off muted' : 'trade-off'}, withNames(view.answer.TradeOff)),
 			h('div', {class: 'head'}, step.done && !stale && facts(step), status),
 			h('div', {class: 'actions row'},
 				history,
@@ -60,12 +66,32 @@ export class Results {
 			),
 			h('div', dimmable('results', stale),
 				renderBlocks(view.failures, view),
-				step.done ? answer(view) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
+				step.done ? answer(view, mapped ? map : undefined) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
 				view.pages.length > 1 && this.#pageSelector(view),
 				content(page),
 			),
 			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command)),
 		]
+	}
+
+	/**
+	 * The selected cell of the map is the page and the point that the charts show.
+	 * @param {View} view
+	 * @param {Page} page
+	 */
+	#map({maps, pages}, page) {
+		const metric = Math.min(this.#metric, maps.length - 1)
+		const onMetric = (/** @type {number} */ index) => {
+			this.#metric = index
+			this.#onChange()
+		}
+		const onCell = (/** @type {MapCell} */ cell) => {
+			this.#pageIndex = cell.page
+			this.#cursor.select(cell.point)
+			this.#onChange()
+		}
+		const selected = {metric, page: pages.indexOf(page), point: this.#cursor.index(page.sweep)}
+		return winnerMap(maps, selected, {onMetric, onCell, saveMenu: this.#saveMenu(maps[metric].chart)})
 	}
 
 	/** @param {View} view */
@@ -144,14 +170,16 @@ const facts = ({view, reproduction}) => h('p', {class: 'facts note'},
 	reproduction && [' · ', h('span', {class: reproduction.tone}, reproduction.text)],
 )
 
-/** @param {View} view */
-function answer(view) {
+/**
+ * @param {View} view
+ * @param {ReturnType<typeof winnerMap>} [map]
+ */
+function answer(view, map) {
 	const {Tables, Caveats} = view.answer
-	return h('div', {class: 'card answer'},
-		Tables.map(t => t.Rows.length > 0 && table(t, view)),
-		// With a pixel of width for each character, the caveats are about as high as a table.
-		Caveats.length > 0 && h('div', {class: 'caveats', style: `flex-basis: ${Caveats.join('').length}px`}, Caveats.map(paragraph)),
-	)
+	const tables = Tables.map(t => t.Rows.length > 0 && table(t, view))
+	// With a pixel of width for each character, the caveats are about as high as a table.
+	const caveats = Caveats.length > 0 && h('div', {class: 'caveats', style: `flex-basis: ${Caveats.join('').length}px`}, Caveats.map(paragraph))
+	return h('div', {class: 'card answer'}, map ? [map.picture, h('div', {class: 'beside'}, map.details, tables, caveats)] : [tables, caveats])
 }
 
 /**

@@ -1,0 +1,33 @@
+package webexperiment
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/internal/testutil/fake"
+	"interleave/reports"
+	"interleave/reports/charts"
+)
+
+func TestEachCellLeadsToItsValues(t *testing.T) {
+	for _, picture := range [][]string{{"t=2", "2t="}, {"t=", "2t", "=2"}} { // Each setting is the x-axis once.
+		results := fake.Map(picture...)
+		v := comparisonView(results, nil, &timelineLinks{listed: true}, charts.New(reports.NewOverview(results)).Maps()...)
+		if len(v.Maps) != 4 || !v.Answer.Mapped {
+			t.Fatalf("got %d maps", len(v.Maps))
+		}
+		seen := map[[2]int]bool{}
+		for _, c := range v.Maps[0].Cells {
+			p := v.Pages[c.Page]
+			seen[[2]int{c.Page, c.Point}] = true
+			for i, s := range p.Sweep.Series {
+				if want := s.Short + ": " + p.Charts[0].Lines[i][c.Point].Text; !strings.Contains(strings.Join(c.Lines, "\n"), want) || c.Timelines == "" {
+					t.Errorf("want a link and %q in %+v", want, c)
+				}
+			}
+		}
+		if len(seen) != 6 {
+			t.Errorf("the 6 cells lead to %v", seen)
+		}
+	}
+}

@@ -1,0 +1,96 @@
+package rank
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/metric"
+)
+
+// Verdict reduces a standing to what a cell of a map or of a table can say.
+type Verdict string
+
+// The verdicts. The CSV file of a map has these names.
+const (
+	Won           Verdict = "winner"          // one variant beats all others
+	Tied          Verdict = "tie"             // the best value is only negligibly ahead of the next
+	TooLittleData Verdict = "too-little-data" // it is further ahead, but not significantly, or it cannot be tested
+	Incomparable  Verdict = "not-comparable"  // there are no two valid values, or the best comes from other work
+)
+
+// Verdict says whether the configuration has a winner and, if not, whether more data could give it one.
+func (s Standing) Verdict() Verdict {
+	switch {
+	case s.Best() != "":
+		return Won
+	case s.Outcome == Uncontested, s.Outcome == Unranked, s.Outcome == Unlike:
+		return Incomparable
+	case s.Tied() != nil:
+		return Tied
+	default:
+		return TooLittleData
+	}
+}
+
+// Tied returns the contenders that tie for first place, best first, or nil if there is no such tie.
+func (s Standing) Tied() []Variant {
+	if s.Outcome != Tie && s.Outcome != Undecided && len(s.Leaders) < 2 {
+		return nil
+	}
+	all := s.Contenders()
+	top := all[0]
+	if all = slices.DeleteFunc(all, func(v Variant) bool { return !v.Ranked() || top.Differs(&v) }); len(all) < 2 {
+		return nil
+	}
+	return all
+}
+
+// ShadeLimits returns the margins from which a lead has the second and the third shade of a map. They are differences
+// for a share, and factors for any other metric.
+func (by By) ShadeLimits() [2]Margin {
+	if by.Metric().Unit == metric.Share {
+		return [2]Margin{{Difference: 0.05}, {Difference: 0.2}}
+	}
+	return [2]Margin{{Factor: 1.3}, {Factor: 2}}
+}
+
+// Shade grades the size of a lead from 0 to 2. REQUIRES: the outcome is Decided.
+func (s Standing) Shade() (shade int) {
+	const rounding = 0.05 // A factor is shown with one decimal, and its shade must agree with that.
+	m, bounded := s.Margin()
+	for _, limit := range s.Leaders[0].By.ShadeLimits() {
+		if !bounded || m.Difference >= limit.Difference && (m.Factor+rounding >= limit.Factor || m.Factor == 0) {
+			shade++
+		}
+	}
+	return shade
+}
+
+// TradeOff returns the index of the configuration that best shows the price of a lead: of those with a winner, the
+// one in which rivals win the most other metrics, and then that with the largest margin. ok is false if none has a winner.
+func (c *Conclusion) TradeOff(others []*Conclusion) (at int, ok bool) {
+	var highest []float64
+	for i, s := range c.Standings {
+		if s.Best() == "" {
+			continue
+		}
+		margin, _ := s.Margin()
+		interest := []float64{0, margin.Factor, margin.Difference}
+		for _, other := range others {
+			if v := other.Standings[i].FairWinner(); v != nil && v.Name != s.Best() {
+				interest[0]++
+			}
+		}
+		if slices.Compare(interest, highest) > 0 {
+			at, highest = i, interest
+		}
+	}
+	return at, highest != nil
+}
+
+// FairWinner returns the variant that beats all others, or nil if there is none or if a symptom flatters its value.
+func (s Standing) FairWinner() *Variant {
+	if s.Best() == "" || s.Leaders[0].FlatteredBy() != 0 {
+		return nil
+	}
+	return &s.Leaders[0]
+}

@@ -1,0 +1,114 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
+	"interleave/internal/render/answer"
+	"interleave/internal/render/prose"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+func viewOf(results []*result.Result) *rank.View {
+	v, _ := rank.NewView(rank.By{}, results, dimension.Layout{})
+	return v
+}
+
+func TestSentenceOfAMapSaysWhere(t *testing.T) {
+	const to = "Timestamp ordering (`to`) has the highest throughput"
+	for want, picture := range map[string][]string{ // order: independent cases
+		to + " for theta 0.9 to 1.2 with ops 1 to 3, by up to 1.5×.":                              {"====", "====", "ttt?", "ttt?"},
+		to + " mainly for theta 0.6 to 1.2, by up to 1.5×.":                                       {"====", "tttt", "t?tt", "tttt"},
+		to + " for theta 0.3 to 0.9 with ops 4 and for theta 1.2 with ops 1 to 2, by up to 1.5×.": {"===t", "===t", "===t", "tt=="},
+		to + " for ops 1, and two-phase locking (`2pl`) for theta 0.9 with ops 3.":                {"t==", "t==", "t=2"},
+		"No lead in throughput is significant; there is too little data for theta 0.9.":           {"===", "===", "???"},
+		to + " in 5 of 25 configurations (such as theta 1.5, ops 5), by up to 1.5×.":              {"t===t", "=====", "==t==", "=====", "t===t"},
+	} {
+		if a := Answer(viewOf(fake.Map(picture...)), nil); a.Sentence != want || !a.Mapped || a.Tables != nil {
+			t.Errorf("got %+v\nwant only a map, and %s", a, want)
+		}
+	}
+}
+
+func TestWhichSweepsHaveMaps(t *testing.T) {
+	alone := slices.DeleteFunc(fake.Map("ttt", "ttt", "ttt"), func(r *result.Result) bool { return r.Protocol() == "to" })
+	var loads []*result.Result
+	for _, protocol := range []string{"2pl", "to"} {
+		loads = slices.Concat(loads, curve(protocol, `"ops":1,"clients":%d`, 1, 2), curve(protocol, `"ops":2,"clients":%d`, 1, 2))
+	}
+	for name, c := range map[string]struct { // order: independent cases
+		results []*result.Result
+		want    string
+	}{
+		"a small sweep keeps its values": {fake.Map("t=", "2?"), "true 1 4"},
+		"one setting":                    {fake.Map("t=2"), "false 1 0"},
+		"one protocol":                   {alone, "false 1 0"},
+		"the best load is the answer":    {loads, "false 1 4"},
+	} {
+		v := viewOf(c.results)
+		if a := Answer(v, nil); fmt.Sprint(a.Mapped, len(a.Tables), len(Maps(v))) != c.want {
+			t.Errorf("%s: mapped is %v, with %d tables and %d maps; want %s", name, a.Mapped, len(a.Tables), len(Maps(v)), c.want)
+		}
+	}
+}
+
+func TestTerminalHasTheMarksOfTheMap(t *testing.T) {
+	runs := fake.Map("=?t", "2t=")
+	runs[len(runs)-1].Verdict = result.VerdictIsolation
+	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
+	const want = "0.3 tie ░░░ TO 1.5× 0.6 2PL 1.5× TO 1.5× – name: the winner and its lead · tie: negligible lead · ░░░ too little data · – not comparable"
+	if text := w.grid(20); !strings.HasSuffix(strings.Join(strings.Fields(text), " "), want) {
+		t.Errorf("want %q in:\n%s", want, text)
+	}
+}
+
+func TestSweepOfOneSettingHasTheWordsOfAMap(t *testing.T) {
+	runs := fake.Map("t=?=")
+	runs[5].Latency.P99NS, runs[5].Confidence.P99NS.Mean = 11e6, 11e6
+	wantAnswer(t, runs, "lowest p99 latency | 2PL 10.0 ms | tie 10.0 ms | too little data | tie 10.0 ms", "tie: negligible", "too little data: add")
+}
+
+func TestAnswerHasTheTradeOffAndItsReason(t *testing.T) {
+	runs := fake.Map("=", "=", "t", "=")
+	for i, part := range []wire.Part{wire.PartLockWait, wire.PartBackoff} {
+		r := runs[4+i]
+		r.Breakdown[0], r.Breakdown[part] = 25, 75
+	}
+	const want = "For theta 0.9, `TO` has the highest throughput, but `2PL` has the lowest p99 latency. " +
+		"Main overhead there (share of latency): retry backoff 75% under `TO`, lock wait 75% under `2PL`."
+	if got := Answer(viewOf(runs), nil).TradeOff; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	if got := Answer(viewOf(fake.Map("=2==")), nil).TradeOff; got != "" {
+		t.Errorf("without a cost or an overhead: %s", got)
+	}
+}
+
+func TestSweepHasOneLineForEachRemedy(t *testing.T) {
+	runs := fake.Map("ttt", "ttt", "ttt")
+	longer := note.Args{Changes: note.Changes{}.Set("extend", "both")}
+	runs[0].MarkUnsteady("transient")
+	runs[0].AddNotes(note.Unsteady.With(longer))
+	runs[3].AddNotes(note.WindowTooShort.With(longer))
+	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2pl`); short window (`to`); use --extend both." {
+		t.Error(got)
+	}
+}
+
+// The lead is significant by itself, but not as one of 16.
+func TestValuesAgreeWithTheMap(t *testing.T) {
+	runs := fake.Map("====", "====", "====", "====")
+	runs[1].Throughput = 1021
+	marked := func(tables []answer.Table) bool { return tables[0].Rows[1].Cells[1].Mark == answer.Best }
+	if row := runs[:8]; !marked(Values(viewOf(row), row)) || marked(Values(viewOf(runs), row)) {
+		t.Error("want a winner only if the first row is the whole sweep")
+	}
+}
