@@ -14,7 +14,7 @@ func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {
 		want     []string // a substring of each expected note
 	}{
 		{"protocol=2pl" + contended, nil},
-		{"protocol=occ" + contended, []string{"occ locks what it read while it commits"}},
+		{"protocol=occ" + contended, []string{"occ protects the rows that a transaction has read"}},
 		{"protocol=occ shards=1" + contended, nil},
 		{"protocol=occ clients=1", nil},
 		{"protocol=silo shards=1" + contended, []string{"until its log entry is durable"}},

@@ -4,7 +4,7 @@ import "interleave/internal/base/message"
 
 // Departure is a difference between a model and the design that it follows, which can change a
 // comparison. A run that exercises it has a note, which a summary shows unless Cost or Favours rules out that it changes
-// the ranking.
+// the winner.
 type Departure struct {
 	// Text follows the protocol's name in a short sentence without a full stop, and says what the design
 	// does instead: "holds locks until the log write; the paper releases them first".

@@ -121,7 +121,7 @@ func TestCaptionsCanBeCited(t *testing.T) {
 	runs[0].Version, runs[1].Version = "0.9.0", "0.9.0"
 	runs[0].AddNotes(note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "validates per shard"}))
 	got := fmt.Sprint(ForPaper(reports.NewOverview(runs)).Throughput(nil).Description())
-	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "occ validates per shard"} {
+	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "The model of `occ` validates per shard"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)
 		}

@@ -4,7 +4,7 @@ import "interleave/txnproto"
 
 // sharding is the departure that "Sharding" in doc.go describes.
 var sharding = txnproto.Departure{
-	Text: "locks what it read while it commits; the paper does not",
+	Text: "protects the rows that a transaction has read until its commit ends, so writers wait or abort; the original design does not",
 	// If a reader and a writer meet while they commit, the paper has a conflict too, unless the reader came first. A
 	// reader is prepared for no longer than a writer, so that is the case in up to half of these conflicts.
 	Cost: func(run *txnproto.RunSummary) float64 {

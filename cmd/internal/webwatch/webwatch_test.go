@@ -147,7 +147,7 @@ func TestAnswerNamesWhatItLeavesOut(t *testing.T) {
 func TestBackgroundNotesAreFolded(t *testing.T) {
 	notes := mustCompare(t, small).Summary.Notes
 	isDeparture := func(text string) bool {
-		return strings.HasPrefix(text, "Optimistic concurrency control locks what it read")
+		return strings.HasPrefix(text, "Optimistic concurrency control protects the rows")
 	}
 	if slices.ContainsFunc(notes.Notes, isDeparture) || !slices.ContainsFunc(notes.MoreNotes, isDeparture) {
 		t.Errorf("want OCC's departure from its paper among the folded notes only, got %q and %q", notes.Notes, notes.MoreNotes)

@@ -56,10 +56,11 @@ func TestAStarvedClassIsStatedOnce(t *testing.T) {
 	}
 }
 
-func TestADepartureIsShownIfItCanChangeTheRanking(t *testing.T) {
+func TestADepartureIsShownIfItCanChangeTheWinner(t *testing.T) {
 	for flags, want := range map[string]bool{
 		"--protocol occ,2pl --distribution uniform": false, "--protocol occ,2pl --distribution uniform --details": true,
-		"--protocol occ,2pl --distribution zipfian": true, "--protocol occ,to --distribution zipfian": false,
+		"--protocol occ,to --distribution zipfian --theta 1.2": true, "--protocol occ,to --distribution zipfian": false,
+		"--protocol occ,2pl --distribution zipfian": false, // there is no winner
 	} {
 		if text, _ := shortRun("--requests 3000 " + flags); strings.Contains(text, "departure: occ") != want {
 			t.Errorf("%s: want the departure: %v, in\n%s", flags, want, text)

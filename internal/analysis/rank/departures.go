@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -22,25 +23,48 @@ func (c *Comparison) SeverityOf(n note.Note) note.Severity {
 	}
 }
 
-// DependsOn reports whether the ranking of some configuration could differ without a departure from a published design.
-// That cannot be ruled out if its effect is unknown. An advantage matters unless all rivals beat the protocol anyway. A
-// handicap matters if it is large enough to have cost the protocol a place, or the sole lead.
+// DependsOn reports whether a winner that the answer names could be another without a departure from a published design.
+// That cannot be ruled out if its effect is unknown. An advantage matters if the protocol wins. A handicap matters if it is
+// large enough to have cost the protocol the lead.
 func (c *Comparison) DependsOn(departure note.Note) bool {
 	if departure.Args.Effect == "" {
 		return true
 	}
+	if choice := c.Choice(); choice != nil && !choice.OfValues && choice.Summarizes() && !c.JudgedByFaults() {
+		c = choice.Comparison
+	}
 	for _, conf := range c.Configurations {
-		rivals := slices.DeleteFunc(slices.Clone(conf.Variants), func(o Variant) bool {
-			_, shared := o.costOf(departure)
-			return shared || o.UpperBound()
-		})
-		for _, v := range conf.Variants {
-			if cost, found := v.costOf(departure); found && v.mayChangePlace(rivals, departure.Args.Effect, cost) {
-				return true
+		contenders, winners := conf.Contenders(), c.winners(&conf)
+		isRival := func(o Variant) bool { _, shared := o.costOf(departure); return !shared }
+		changes := func(v Variant) bool {
+			switch cost, found := v.costOf(departure); {
+			case !found:
+				return false
+			case departure.Args.Effect == note.Advantage:
+				return v.among(winners) && slices.ContainsFunc(contenders, isRival)
+			case c.JudgedByFaults(): // Even a small cost can tip a run into collapse.
+				return !v.among(winners) && slices.ContainsFunc(winners, isRival)
+			default:
+				return slices.ContainsFunc(winners, func(o Variant) bool { return isRival(o) && v.reaches(&o, cost) })
 			}
+		}
+		if slices.ContainsFunc(contenders, changes) {
+			return true
 		}
 	}
 	return false
+}
+
+// winners returns the leaders of a configuration. If faults decide, they are those that recover where others do not.
+func (c *Comparison) winners(conf *Configuration) []Variant {
+	if !c.JudgedByFaults() {
+		return conf.Standing().Leaders
+	}
+	recovered := slices.DeleteFunc(conf.Contenders(), func(v Variant) bool { return runset.Unrecovered(v.Runs) != nil })
+	if len(recovered) == len(conf.Contenders()) {
+		return nil
+	}
+	return recovered
 }
 
 // costOf returns the largest share of the latency that a departure costs in any run of v, and whether v has it at all.
@@ -55,29 +79,13 @@ func (v *Variant) costOf(departure note.Note) (cost float64, found bool) {
 	return cost, found
 }
 
-func (v *Variant) mayChangePlace(rivals []Variant, effect note.Effect, cost float64) bool {
-	m := v.By.Metric()
-	unbeaten := !slices.ContainsFunc(rivals, func(o Variant) bool { return o.Serializable() == v.Serializable() && o.Beats(v) })
-	return slices.ContainsFunc(rivals, func(o Variant) bool {
-		switch {
-		case m.Unit != metric.Rate && m.Unit != metric.Time: // a slower protocol may, for example, abort less
-			return true
-		case effect == note.Advantage:
-			return !o.Beats(v)
-		case v.Beats(&o):
-			return false
-		case !v.By.Default(): // a small share of all latency may be most of a tail, or of a class
-			return true
-		default:
-			return (unbeaten || o.Value.Mean > v.Value.Mean) && v.reaches(&o, cost)
-		}
-	})
-}
-
-// reaches reports whether the throughput of v would rise noticeably, and at least to that of o, if its latency fell by a share.
+// reaches reports whether the value of v could improve noticeably, and at least to that of o, if its latency fell by a share.
 func (v *Variant) reaches(o *Variant, share float64) bool {
+	if !v.By.Default() { // A small share of all latency may be most of a tail, or of a class.
+		return true
+	}
 	potential := v.Value.Mean / max(1-share, 1e-9)
-	if offered := float64(max(v.Runs[0].Settings().Rate, o.Runs[0].Settings().Rate)); offered > 0 && !v.faulted() { // a surge adds arrivals
+	if offered := float64(max(v.Runs[0].Settings().Rate, o.Runs[0].Settings().Rate)); offered > 0 {
 		potential = min(potential, max(offered, v.Value.Mean))
 	}
 	return !Negligible(metric.Rate, potential, v.Value.Mean) && (potential > o.Value.Mean || Negligible(metric.Rate, potential, o.Value.Mean))

@@ -42,11 +42,14 @@ func (f *Finding) sentence() string {
 	if f.Note.Category == note.Server { // It begins with a name, which must not be capitalized.
 		text = "protocol " + text
 	}
+	if detail, ok := strings.CutPrefix(text, "departure: "+f.Note.Args.Protocol+" "); ok { // A reader may not know the term.
+		text = "the model of " + prose.Quoted(f.Note.Args.Protocol) + " " + detail
+	}
 	return prose.BindUnits(prose.Capitalized(text)) + "."
 }
 
 var departureEffects = map[note.Effect]string{
-	note.Handicap: ". The published design may rank higher", note.Advantage: ". The published design may rank lower",
+	note.Handicap: ". Without this difference, it might rank higher", note.Advantage: ". Without this difference, it might rank lower",
 }
 
 // List is the findings of a comparison.
