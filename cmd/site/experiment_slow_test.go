@@ -6,6 +6,7 @@ import (
 	"archive/zip"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -148,7 +149,7 @@ func TestExperimentFirstScreen(t *testing.T) {
 	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=uniform&mpl=1,2,8&seed=1..3&replication=none&requests=500")
 	p.Resize(1366, 768)
 	p.Wait(experimentDone + " && " + tableHasSeries(3) + " && " + shows(".answer th", "best") + " && " + shows(".facts", "simulated"))
-	type box struct{ Left, Top, Bottom float64 }
+	type box struct{ Left, Right, Top, Bottom float64 }
 	boxes := func(selector string) (all []box) {
 		p.Eval("[...document.querySelectorAll("+quote(selector)+")].map(e => e.getBoundingClientRect().toJSON())", &all)
 		return all
@@ -160,8 +161,11 @@ func TestExperimentFirstScreen(t *testing.T) {
 		t.Errorf("want a ring for each protocol, got %+v", rings)
 	}
 	// With one transaction at a time, the protocols have the same throughput.
-	if dots := boxes(".results .chart:first-child .dot"); dots[1].Left-dots[0].Left < 5 || dots[2].Left-dots[1].Left < 5 {
-		t.Errorf("these markers hide each other: %+v", dots[:3])
+	markers := boxes(".results .chart:first-child svg[x] path")[:3]
+	for i, m := range markers[1:] {
+		if inner := markers[i]; inner.Left-m.Left < 0.5 || math.Abs(inner.Left+inner.Right-m.Left-m.Right) > 0.5 {
+			t.Errorf("want each marker around the previous one, got %+v", markers)
+		}
 	}
 	audit(t, p)
 

@@ -110,7 +110,7 @@ func rowsOf(names []string, width float64) *rows {
 func (s *Set) protocolRows(conf *configuration, by rank.By, width float64) *rows {
 	unfair := s.unfairIn(conf, by)
 	var names []string
-	for _, v := range variantsIn(conf) {
+	for _, v := range s.inOrder(conf) {
 		names = append(names, marked(s.shortName(v), unfair[displayName(v)]))
 	}
 	return rowsOf(names, width)
@@ -150,7 +150,7 @@ func (s *Set) bars(conf *configuration, m *measure, extent *plot.Extent, width f
 		below.name = ""
 	}
 	height := r.axis(c, below)
-	for i, v := range variantsIn(conf) {
+	for i, v := range s.inOrder(conf) {
 		y := r.middle(i)
 		value, ok := m.estimate(v)
 		c.Begin(s.class(v), m.tooltip(v, s.Caption(conf.title)))

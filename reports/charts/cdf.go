@@ -72,7 +72,11 @@ func lacksHistograms(v *reports.Entry) bool {
 // class of transactions. Results before version 0.7 have none.
 func (s *Set) LatencyCDFs() []Group {
 	const most = 4
-	return s.latencyCDFs(layout.Sampled(sampleCharts(s, s.confs), most))
+	for n := most; ; n-- { // The two ends and the telling configurations always fit.
+		if confs := s.withTelling(layout.Sampled(sampleCharts(s, s.confs), n)); len(confs) <= most {
+			return s.latencyCDFs(confs)
+		}
+	}
 }
 
 func (s *Set) latencyCDFs(confs []*configuration) (groups []Group) {

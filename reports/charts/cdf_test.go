@@ -40,8 +40,8 @@ func TestLatencyCDF(t *testing.T) {
 	}
 	all := New(reports.NewOverview([]*reports.Result{halfOfHundred("occ", 0), halfOfHundred("occ", 1), old})).LatencyCDFs()[0].Charts
 	for i, wants := range [][]string{
-		{"latency-cdf-short", "occ,short,100,10,25,50,75,90,95,99,,,100,80,0,,", "occ: p99 99", "late after 80", ">99.9%<", "version 0.7: to"},
-		{"latency-cdf-long", "occ,long,0,,,,,,,,,,,80,4,901,", "occ: 4 unfinished, the oldest for 901", "Gave up: occ (class long)", "100% under occ"},
+		{"latency-cdf-short", "occ,short,100,10,25,50,75,90,95,99,,,100,80,0,,", "OCC: p99 99", "late after 80", ">99.9%<", "version 0.7: TO"},
+		{"latency-cdf-long", "occ,long,0,,,,,,,,,,,80,4,901,", "OCC: 4 unfinished, the oldest for 901", "Gave up: OCC (class long)", "100% under OCC"},
 	} {
 		c := &all[i]
 		text := fmt.Sprintln(c.FileName(), c.Data.CSV(), c.Footnotes(), c.SVG())

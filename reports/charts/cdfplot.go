@@ -7,9 +7,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
-	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports/draw"
 )
@@ -18,12 +16,13 @@ import (
 // 99.9% are equally far apart. The latency of an unfinished request is unknown, so it has no place on a line. If that
 // hides the tail, its age is marked in a strip below the lines, on the same horizontal axis.
 type cdfPlot struct {
-	set    *Set
-	all    []distribution
-	x      axis
-	y      *draw.Scale
-	ticks  []float64 // the percentiles that have a grid line and markers
-	canvas draw.Canvas
+	set     *Set
+	all     []distribution
+	x       axis
+	y       *draw.Scale
+	ticks   []float64 // the percentiles that have a grid line and markers
+	canvas  draw.Canvas
+	markers markerSet
 }
 
 const (
@@ -81,7 +80,7 @@ func (p *cdfPlot) draw() (*draw.Canvas, float64) {
 		p.line(&p.all[i])
 	}
 	for _, percent := range p.ticks {
-		p.markers(percent)
+		p.markPercentile(percent)
 	}
 	return c, p.unfinished(height)
 }
@@ -141,31 +140,20 @@ func (p *cdfPlot) line(d *distribution) {
 	p.canvas.End()
 }
 
-// markers marks a percentile on each line that has enough commits for it. Markers that would cover each other move along
-// their lines.
-func (p *cdfPlot) markers(percent float64) {
-	var marked []distribution
-	var xs []float64
+// markPercentile marks a percentile on each line that has enough commits for it.
+func (p *cdfPlot) markPercentile(percent float64) {
 	for _, d := range p.all {
 		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.Name) {
-			marked, xs = append(marked, d), append(xs, p.x.At(float64(ns)))
+			p.canvas.Begin(p.set.class(d.variant), "")
+			p.marker(&d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
+			p.canvas.End()
 		}
-	}
-	perDoubling := plotBottom - p.heightOf(50) // the height over which the share of slower requests halves
-	for i, offset := range plot.Dodge(xs, markerSize, 2*perDoubling) {
-		d := &marked[i]
-		slower := max((100-percent)*math.Exp2(offset/perDoubling), stats.Ratio(100, d.latencies.Count()))
-		exact, _ := d.at(percent)
-		moved, _ := d.at(100 - slower)
-		p.canvas.Begin(p.set.class(d.variant), "")
-		p.marker(d, moved, p.heightOf(100-slower), metric.Percentile(percent).Short+" "+units.Time(exact))
-		p.canvas.End()
 	}
 }
 
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
 	p.canvas.Begin("", displayName(d.variant)+": "+tooltip)
-	p.canvas.Path(pointClass(d.variant.Serializable), seriesstyle.ScaledMarker(p.set.styles[d.variant.Name], p.x.At(float64(ns)), y, markerScale))
+	p.markers.draw(&p.canvas, p.set.lookOf(d.variant), position{p.x.At(float64(ns)), y}, markerScale)
 	p.canvas.End()
 }
 
@@ -177,7 +165,7 @@ func (p *cdfPlot) unfinished(y float64) float64 {
 	if !slices.ContainsFunc(rows, func(d distribution) bool { return d.hidesTail() }) {
 		return y
 	}
-	slices.SortStableFunc(rows, func(a, b distribution) int { return cmp.Compare(displayName(a.variant), displayName(b.variant)) }) // as in the legend
+	slices.SortStableFunc(rows, func(a, b distribution) int { return p.set.byPlace(a.variant, b.variant) }) // as in the legend
 	c := &p.canvas
 	y += 14
 	c.Text("", 0, y, draw.Start, "Unfinished requests: number and ages")

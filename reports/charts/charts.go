@@ -99,16 +99,18 @@ type Group struct {
 // Set is a comparison to be drawn.
 type Set struct {
 	Overview   *reports.Overview
-	Protocols  []Protocol     // named rows in their order, and then the others in order of first appearance
+	Protocols  []Protocol     // in the order that all charts and legends share
 	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.Assign
 	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
-	order      []int          // the indexes of Protocols, in the order of a legend
 	view       *rank.View
 	confs      []*configuration
 	confOf     map[*reports.Entry]*configuration
 	extents    map[string][2]*plot.Extent // see extentsOf
 	captions   captions
 	panels     []panel
+	best       *Set             // see atBestValues
+	focus      int              // in best, the index of the configuration to show first
+	telling    []*configuration // those that every sample has
 	loadPanels []loadPanel
 	classes    []string // the transaction classes, if there are several
 	shared     string   // the leading words that all protocol names share
@@ -163,9 +165,9 @@ func newSet(o *reports.Overview, f format) *Set {
 			s.confOf[v] = conf
 		}
 	}
-	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int { return cmp.Compare(s.positions[a.Name], s.positions[b.Name]) })
 	s.predictions = predictionsOf(s.confs)
-	s.styles, s.order = s.predictions.styles(bases), s.placesIn(s.confs)
+	s.sortProtocols()
+	s.styles = s.predictions.styles(bases)
 	if runset.Committed(runsIn(s.confs...)) > 0 {
 		s.panels, s.optima = s.panelsAlong(s.view.Axis), plot.Rings(s.view)
 	}
@@ -182,7 +184,44 @@ func newSet(o *reports.Overview, f format) *Set {
 	if s.positions[s.Protocols[0].Name] == math.MaxInt { // the names of rows stay whole
 		s.shared = sharedWords(s.Protocols)
 	}
+	if s.panels != nil && s.confs[0].Values != nil { // The scenes are the configurations of the view.
+		for _, i := range s.view.Telling() {
+			s.telling = append(s.telling, s.confs[i])
+		}
+		s.best = s.atBestValues()
+	}
 	return s
+}
+
+// sortProtocols puts named rows in their order, and the others in that of a table: by their rank in its last column. The
+// figures of a sweep have them by name, so that their legends do not change with the results.
+func (s *Set) sortProtocols() {
+	var order []string
+	if c := s.view.Choice(); c != nil && !c.OfValues && s.predictions == nil { // A prediction stays beside its measurement.
+		for _, v := range c.Configurations[len(c.Configurations)-1].InRankOrder() {
+			order = append(order, v.ID)
+		}
+	}
+	for _, conf := range slices.Backward(s.confs) {
+		for _, v := range conf.Variants {
+			order = append(order, v.Name)
+		}
+	}
+	slices.SortStableFunc(s.Protocols, func(a, b Protocol) int {
+		unnamed := slices.Index(order, a.Name) - slices.Index(order, b.Name)
+		if s.forPaper && len(s.confs) > 1 {
+			unnamed = cmp.Compare(a.Shown(), b.Shown())
+		}
+		return cmp.Or(cmp.Compare(s.positions[a.Name], s.positions[b.Name]), unnamed)
+	})
+}
+
+// byPlace compares two variants by the order of Protocols.
+func (s *Set) byPlace(a, b *reports.Entry) int { return s.indexOf(a) - s.indexOf(b) }
+
+// inOrder returns the variants of a configuration in the order of Protocols.
+func (s *Set) inOrder(conf *configuration) []*reports.Entry {
+	return slices.SortedFunc(slices.Values(variantsIn(conf)), s.byPlace)
 }
 
 // Caption returns the display form of a reports.Scene.Title or a Group.Title.
@@ -226,6 +265,12 @@ func Tag(i int) string { return "of p" + itoa(i) }
 // it keeps.
 func sampleCharts[T any](s *Set, all []T) []T {
 	return layout.Sampled(all, min(max(100/max(len(s.Protocols), 1), 3), 12))
+}
+
+// withTelling returns a sample of the configurations, together with those that it must not skip.
+func (s *Set) withTelling(sample []*configuration) []*configuration {
+	kept := slices.Concat(sample, s.telling)
+	return slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !slices.Contains(kept, conf) })
 }
 
 // samplePanels is like sampleCharts for panels, but it also limits the total number of points on their lines.
@@ -285,8 +330,13 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	for _, p := range panels {
 		g := Group{Title: p.title}
 		for _, m := range by {
-			defined := func(v *reports.Entry) bool { _, ok := m.of(v); return ok }
-			if (m.ranked || m.Measure == plot.Missed) && len(by) > 1 && !s.small && !anyVariant(defined, p.confs...) {
+			hasValues := func() bool {
+				return anyVariant(func(v *reports.Entry) bool { _, ok := m.of(v); return ok }, p.confs...)
+			}
+			if s.small && m.Kind == plot.Missed.Kind && !m.ranked && !hasValues() { // The panel has no deadline.
+				m = s.starvation()[max(slices.Index(s.classes, m.class), 0)]
+			}
+			if (m.ranked || m.Measure == plot.Missed || s.small) && len(by) > 1 && !hasValues() {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
 			c := s.chart(&p, new(s.relative(m)), s.width, false)
@@ -328,6 +378,14 @@ func (s *Set) Figures() Table {
 // configuration. The other kinds cover only the sample of configurations that the HTML report shows.
 func (s *Set) All() []Chart { return s.Selected(nil) }
 
+// allMeasures returns the charts of the measures in every panel, beginning with those of the best values.
+func (s *Set) allMeasures() (groups []Group) {
+	if s.best != nil {
+		groups = s.best.allMeasures()
+	}
+	return slices.Concat(groups, s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation()))
+}
+
 // Selected is like All, but returns only the given Kinds and the chart of the ranking's metric. If kinds is empty, it
 // returns all. If the layout has panels, the charts of the measures are figures of several panels.
 func (s *Set) Selected(kinds []string) []Chart {
@@ -337,12 +395,12 @@ func (s *Set) Selected(kinds []string) []Chart {
 	var all []Chart
 	var groups []Group
 	if s.view.Layout.Panels == "" {
-		groups = append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
+		groups = s.allMeasures()
 	} else {
 		all = s.panelled(slices.DeleteFunc(slices.Concat(s.compared(), s.starvation()), func(m measure) bool { return omitted(m.Kind) }))
 	}
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
-	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(sampleCharts(s, s.confs))) {
+	for _, g := range slices.Concat(groups, s.OverTime(), s.loadCurves(s.loadPanels), s.latencyCDFs(s.withTelling(sampleCharts(s, s.confs)))) {
 		all = append(all, g.Charts...)
 	}
 	if !omitted("map") {

@@ -12,32 +12,35 @@ import (
 // configuration is a scene with its place among the swept values.
 type configuration struct {
 	Values       dimension.Point
-	Variants     []reports.Entry // in the order of their bars
+	Variants     []reports.Entry // as in reports.Scene
 	title, label string          // its stable name, and the display form of that
 	cells        []string        // its value for each of Overview.Heads
+	// origins is set if each variant is at its own best values. It has the configuration in which each ran, by name.
+	origins map[string]*configuration
 }
 
 // configurationsOf converts the scenes. It keeps their entries, because a caller's edits of them must take effect.
 func configurationsOf(o *reports.Overview, forPaper bool) (all []*configuration) {
 	for i, scene := range o.Scenes {
-		conf := &configuration{Variants: scene.Entries, title: scene.Title, label: scene.Label, cells: scene.Values}
+		conf := &configuration{Variants: withSeriesLabels(scene.Entries, forPaper), title: scene.Title, label: scene.Label, cells: scene.Values}
 		if o.View != nil && len(o.View.Configurations) == len(o.Scenes) { // A selection of the scenes has no axis.
 			conf.Values = o.View.Configurations[i].Values
-		}
-		if forPaper {
-			conf.Variants = withSeriesLabels(scene.Entries)
 		}
 		all = append(all, conf)
 	}
 	return all
 }
 
-// withSeriesLabels returns a copy of the entries with the names that the literature has for their protocols.
-func withSeriesLabels(entries []reports.Entry) []reports.Entry {
-	entries = slices.Clone(entries)
+// withSeriesLabels returns a copy of the entries with the names that the literature has for their protocols. On a screen
+// they have only its capitals, like the table above them.
+func withSeriesLabels(entries []reports.Entry, forPaper bool) []reports.Entry {
+	entries, name := slices.Clone(entries), label.Capitals
+	if forPaper {
+		name = label.Series
+	}
 	for i := range entries {
 		if e := &entries[i]; e.Runs[0].Row == nil { // A named row keeps the user's name.
-			e.Label = label.Series(cmp.Or(e.Label, e.Name))
+			e.Label = name(cmp.Or(e.Label, e.Name))
 		}
 	}
 	return entries

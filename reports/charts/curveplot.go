@@ -24,12 +24,9 @@ type curvePlot struct {
 	x, y      axis
 	canvas    *draw.Canvas
 	labels    labelPlacer
-	markers   map[*reports.Entry][]position // those drawn so far
-	hasArrows bool                          // some error bar is open
+	markers   markerSet
+	hasArrows bool // some error bar is open
 }
-
-// pointScale is the size of a marker on a curve, relative to that of a peak.
-const pointScale = 0.65
 
 // newCurvePlot chooses the axes. Unlike other charts, each panel has its own, because peaks often differ by orders of
 // magnitude between panels.
@@ -94,7 +91,7 @@ func curveScale(values []float64, logarithmic bool, start, end float64) *draw.Sc
 func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	frame := linePlot{x: p.x, y: p.y, width: p.set.width}
 	p.labels.width = p.set.width
-	p.canvas, p.markers = &draw.Canvas{}, map[*reports.Entry][]position{}
+	p.canvas = &draw.Canvas{}
 	for _, v := range p.x.Marks {
 		p.canvas.Line("grid", p.x.At(v), top, p.x.At(v), plotBottom)
 	}
@@ -160,22 +157,11 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 	p.canvas.End()
 }
 
-// drawMarker draws the marker of a point. Both of its coordinates are measurements, so it cannot move aside. If it would
-// cover the markers of other curves, it becomes an outline around them.
+// drawMarker draws the marker of a point, unless it is a prediction.
 func (p *curvePlot) drawMarker(c *loadCurve, centre position, scale float64) {
-	const near, growth, largest = 3, 0.45, 2
-	if p.set.predictions.isPredicted(c.variant.Name) {
-		return
+	if !p.set.predictions.isPredicted(c.variant.Name) {
+		p.markers.draw(p.canvas, p.set.lookOf(c.variant), centre, scale)
 	}
-	class := pointClass(c.variant.Serializable)
-	covers := func(at position) bool { return max(math.Abs(at.x-centre.x), math.Abs(at.y-centre.y)) < near }
-	for _, other := range p.curves {
-		if other.variant != c.variant && slices.ContainsFunc(p.markers[other.variant], covers) {
-			class, scale = "spread", min(scale+growth, largest)
-		}
-	}
-	p.markers[c.variant] = append(p.markers[c.variant], centre)
-	p.canvas.Path(class, seriesstyle.ScaledMarker(p.set.styles[c.variant.Name], centre.x, centre.y, scale))
 }
 
 // drawPoint draws a small marker, or a cross for an excluded point.
@@ -189,7 +175,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
 	} else {
-		p.drawMarker(c, centre, pointScale)
+		p.drawMarker(c, centre, markerScale)
 	}
 	if at.unsteady() {
 		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)

@@ -16,7 +16,7 @@ const arrowNote = "Arrows: the interval extends below the logarithmic axis"
 // drawErrorBar draws the interval of an estimate, if it has one, along a horizontal or a vertical scale. across is its
 // other coordinate. It returns the ends of the bar.
 func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, across float64) (from, to position) {
-	const halfCap, arrowLength = 2.5, 5
+	const halfCap, arrowLength, shortestCapped = 2.5, 5, 11.25
 	at := func(along, aside float64) (x, y float64) {
 		if s.Start > s.End { // Only a vertical scale runs against its coordinate.
 			return across + aside, along
@@ -33,7 +33,7 @@ func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, 
 	p.Move(from.x, from.y)
 	p.Line(to.x, to.y)
 	// In a marker's own colour, the caps of a short bar would change its shape. An end that the axis cuts off has no cap.
-	capped := class == "range" || math.Abs(high-low) > 1.5*markerSize
+	capped := class == "range" || math.Abs(high-low) > shortestCapped
 	if capped && e.High <= s.To {
 		p.Move(at(high, -halfCap))
 		p.Line(at(high, halfCap))

@@ -36,7 +36,7 @@ func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
 					want, seen[c.Kind] = 1, true
 				}
 			}
-			if got := strings.Join(c.Footnotes(), "\n"); strings.Count(got, "Gave up: occ") != want {
+			if got := strings.Join(c.Footnotes(), "\n"); strings.Count(got, "Gave up: OCC") != want {
 				t.Errorf("%s with %+v: want the caveat %d times in:\n%s", c.FileName(), l, want, got)
 			}
 		}
@@ -51,7 +51,7 @@ func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
 func isRingNote(text string) bool { return strings.HasPrefix(text, "Rings") }
 
 func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
-	for x, want := range map[string]string{"": "Unstable: occ; for clients 8", "protocol": "Unstable: occ"} { // order: each is tried alone
+	for x, want := range map[string]string{"": "Unstable: OCC; for clients 8", "protocol": "Unstable: OCC"} { // order: each is tried alone
 		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Unstable, r.Unsteady = true, "backlog" })
 		c := s.Throughput(&s.Overview.Scenes[1])
 		for _, row := range c.Data.Rows {

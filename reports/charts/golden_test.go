@@ -79,7 +79,9 @@ func TestGolden(t *testing.T) {
 func TestStyleIsIndependentOfOtherProtocols(t *testing.T) {
 	seen := map[string]string{}
 	for _, protocols := range [][]string{{"2pl", "to", "occ", "mine"}, {"mine", "occ", "to", "2pl"}, {"occ"}, {"yours", "mine", "to"}} {
-		for _, sample := range sweep(protocols, "theta", []string{"0", "1"}).Throughput(nil).Legend {
+		s := sweep(protocols, "theta", []string{"0", "1"})
+		for i := range s.Protocols {
+			sample := s.Sample(i)
 			svg := sample.Canvas.SVG(sample.Width, SampleHeight, "")
 			if before, ok := seen[sample.Text]; ok && before != svg {
 				t.Errorf("%s among %v is %s, was %s", sample.Text, protocols, svg, before)

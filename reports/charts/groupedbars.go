@@ -1,8 +1,6 @@
 package charts
 
 import (
-	"slices"
-
 	"interleave/internal/render/label"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/svgtext"
@@ -60,7 +58,7 @@ func (s *Set) drawBar(c *draw.Canvas, place int, b box) {
 	if s.predictions.isPredicted(s.Protocols[place].Name) {
 		return
 	}
-	texture(slices.Index(s.order, place)%int(dotted+1)).draw(c, b)
+	texture(place%int(dotted+1)).draw(c, b)
 }
 
 // barLegend is like legend, for groups of bars.

@@ -45,11 +45,12 @@ func (s *Set) Keys() Group {
 			longest = max(longest, perCommit(k.Waits+k.Aborts, v))
 		}
 	}
-	for i, v := range variantsIn(conf) {
+	for _, v := range s.inOrder(conf) {
 		keys := hottest(v)
 		if len(keys) == 0 {
 			continue
 		}
+		i := slices.Index(variantsIn(conf), v)
 		own := conf.only(conf.Variants[i : i+1])
 		c := Chart{Kind: "keys", Of: v.Name, Under: out.Title, Title: keysTitle(v), Legend: out.Legend, Data: s.keysTable(own)}
 		name := marked(displayName(v), s.unfairIn(own, rank.ByThroughput)[displayName(v)])

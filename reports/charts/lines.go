@@ -20,6 +20,7 @@ type linePlot struct {
 	width    float64      // 0 means draw.Width
 	left     float64      // the position of the y-axis; 0 means plotLeft
 	swept    *plot.XScale // it places the values that x cannot; nil unless x is a swept dimension
+	markers  markerSet
 }
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
@@ -32,7 +33,6 @@ type line struct {
 type point struct {
 	x, y          float64
 	interval      plot.Estimate // that of y
-	aside         float64       // how far its marker is drawn to the right of x; see dodge
 	ringed        bool
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
@@ -84,9 +84,14 @@ func (p *linePlot) draw() (*draw.Canvas, float64) {
 		c.Path("line "+seriesstyle.Line(l.style), p.path(l.points))
 		c.End()
 	}
-	for i := range p.lines { // No line may cover a marker.
-		p.drawPoints(c, &p.lines[i])
+	var points draw.Canvas // No line may cover a marker.
+	for i := range p.lines {
+		p.drawPoints(&points, &p.lines[i])
 	}
+	for _, outline := range p.markers.outlines {
+		c.Path("hollow", outline)
+	}
+	c.Add(&points)
 	c.End()
 	return c, height
 }
@@ -107,40 +112,10 @@ func byLayer(a, b lineLook) int {
 	return cmp.Or(seriesstyle.Layer(a.style)-seriesstyle.Layer(b.style), cmp.Compare(a.Name, b.Name))
 }
 
-// markerSize is the distance from which one marker leaves another recognizable.
-const markerSize = 7.5
-
-// markerScale is the size of a marker on a line, relative to that in a legend.
-const markerScale = 0.8
-
-// dodge moves apart the markers that would cover each other at any of xs, and reports whether there are such. The
-// lines stay, because on a slope a shift would look like a difference.
-func (p *linePlot) dodge(xs []dimension.Value) (moved bool) {
-	room := 2 * rightMargin
-	for i := 1; i < len(xs); i++ {
-		const share = 0.8 // The rest separates the markers of neighbouring values.
-		room = min(room, max(share*(p.swept.Of(xs[i])-p.swept.Of(xs[i-1])), 2*markerSize))
-	}
-	for _, x := range xs {
-		var points []*point
-		var heights []float64
-		for _, l := range p.lines {
-			if i := slices.IndexFunc(l.points, func(at point) bool { return at.x == x.Position().Magnitude }); i >= 0 && !l.noMarkers {
-				points, heights = append(points, &l.points[i]), append(heights, p.y.At(l.points[i].y))
-			}
-		}
-		for i, offset := range plot.Dodge(heights, markerSize, room) {
-			points[i].aside = offset
-			moved = moved || offset != 0
-		}
-	}
-	return moved
-}
-
 func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 	c.Begin(l.class, "")
 	for _, at := range l.points {
-		x, y := p.at(at)+at.aside, p.y.At(at.y)
+		x, y := p.at(at), p.y.At(at.y)
 		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
 		}
@@ -150,7 +125,7 @@ func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 		if !l.noMarkers {
 			drawErrorBar(c, "spread", at.interval, p.y.Scale, x)
 			c.Begin("", at.tooltip)
-			c.Path(pointClass(l.Serializable), seriesstyle.ScaledMarker(l.style, x, y, markerScale))
+			p.markers.draw(c, l.lineLook, position{x, y}, markerScale)
 			c.End()
 		}
 	}
@@ -168,20 +143,12 @@ func (p *linePlot) path(points []point) (path draw.Path) {
 	return path
 }
 
-func pointClass(serializable bool) string {
-	if serializable {
-		return "point"
-	}
-	return "point hollow"
-}
-
 // drawLines compares the protocols over the numeric values of a dimension.
 func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 	left, _ := s.area()
 	x, scale := p.xAxis(left, c.width)
 	out := linePlot{x: x, y: y, left: left, width: c.width, swept: &scale}
-	for _, place := range s.order {
-		protocol := s.Protocols[place]
+	for _, protocol := range s.Protocols {
 		l := line{noMarkers: s.predictions.isPredicted(protocol.Name)}
 		begins := true
 		for i, conf := range p.confs {
@@ -203,9 +170,6 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		}
 		out.lines = append(out.lines, l)
 	}
-	if out.dodge(p.xs) {
-		c.notes = append(c.notes, "Markers that would overlap are drawn side by side")
-	}
 	c.Legend = s.legend(p.confs)
 	out.drawAlong(c, p.xs)
 }
@@ -214,6 +178,9 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 func (p *linePlot) drawAlong(c *Chart, xs []dimension.Value) {
 	scale, bottom := p.swept, p.y.Start
 	c.Canvas, c.Height = p.draw()
+	if p.markers.outlines != nil {
+		c.notes = append(c.notes, nestingNote)
+	}
 	if last := xs[len(xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
 		text := last.Tick()
 		if draw.TextWidth(text+p.x.label(scale.To))/2 > scale.Beyond-scale.End {
@@ -276,18 +243,13 @@ func lineLegend(lines []line, chartWidth float64) (out []Sample) {
 	return out
 }
 
-// placesIn returns the indexes in Protocols of those that ran in any of the configurations: named rows in their order,
-// and then the others by name.
+// placesIn returns the indexes in Protocols of those that ran in any of the configurations.
 func (s *Set) placesIn(confs []*configuration) (places []int) {
 	for place, p := range s.Protocols {
 		if anyVariant(func(v *reports.Entry) bool { return v.Name == p.Name }, confs...) {
 			places = append(places, place)
 		}
 	}
-	slices.SortFunc(places, func(a, b int) int {
-		x, y := &s.Protocols[a], &s.Protocols[b]
-		return cmp.Or(cmp.Compare(s.positions[x.Name], s.positions[y.Name]), cmp.Compare(x.Shown(), y.Shown()))
-	})
 	return places
 }
 

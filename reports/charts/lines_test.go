@@ -1,43 +1,76 @@
 package charts
 
 import (
-	"regexp"
+	"math"
 	"slices"
-	"strconv"
-	"strings"
 	"testing"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/draw"
 )
 
-func TestEqualSeriesAreAllVisible(t *testing.T) {
-	runs := runsIn(sweep([]string{"2pl", "to"}, "clients", []string{"4", "8"}).confs...)
+// shapes is a draw.Surface that keeps the corners of what is painted in a colour, or a circle's extreme points.
+type shapes struct {
+	open    []position
+	painted map[string][]shape
+}
+
+type shape struct {
+	draw.Ink
+	corners []position
+}
+
+func (s *shapes) Move(x, y float64)      { s.open = append(s.open, position{x, y}) }
+func (s *shapes) Line(x, y float64)      { s.Move(x, y) }
+func (s *shapes) Close()                 {}
+func (s *shapes) Box(_, _, _, _ float64) {}
+func (s *shapes) Circle(x, y, r float64) {
+	s.open = []position{{x - r, y}, {x, y - r}, {x + r, y}, {x, y + r}}
+}
+func (s *shapes) Text(_, _, _ float64, _ draw.Anchor, _, _ string) {}
+func (s *shapes) Paint(ink draw.Ink) {
+	s.painted[ink.Stroke], s.open = append(s.painted[ink.Stroke], shape{ink, s.open}), nil
+}
+
+// The markers of these protocols are a circle, a square and a diamond, whose centres are those of their corners.
+func TestEqualSeriesAreAllVisibleAtTheirData(t *testing.T) {
+	runs := runsIn(sweep([]string{"2pl", "to", "si"}, "clients", []string{"4", "8"}).confs...)
 	for _, r := range runs {
 		r.Throughput, r.Classes = float64(1000*r.Settings().Clients), halfOfHundred("", 0).Classes[:1]
 		r.Latency.P99NS, r.Latency.MeanNS = 1e6, 1e6
 	}
-	// A circle and a square both begin at their left edge.
-	marker := regexp.MustCompile(`class="point" d="M([\d.]+) ([\d.]+)(.)`)
-	for _, c := range New(reports.NewOverview(runs)).Selected([]string{"throughput", "latency", "load-curve", "latency-cdf"}) {
-		svg := c.SVG()
-		if solid, dashed := strings.Index(svg, "line d0"), strings.Index(svg, "line d1"); solid > dashed || dashed > strings.Index(svg, `"point"`) {
-			t.Errorf("%s: want the solid line, the dashed line and then the markers", c.FileName())
-		}
-		var filled []box
-		for _, m := range marker.FindAllStringSubmatch(svg, -1) {
-			b := box{halfWidth: 2.8, halfHeight: 2.8}
-			b.x, _ = strconv.ParseFloat(m[1], 64)
-			b.y, _ = strconv.ParseFloat(m[2], 64)
-			if m[3] == "L" { // A square begins at its top.
-				b.y += b.halfHeight
+	all := New(reports.NewOverview(runs)).Selected([]string{"throughput", "latency", "load-curve", "latency-cdf"})
+	for _, c := range all {
+		s := shapes{painted: map[string][]shape{}}
+		c.Canvas.Print(&s)
+		var inner []box // the markers of the previous series
+		for _, colour := range []string{"#0b5394", "#d96a00", "#c0408a"} {
+			line, markers := s.painted[colour][0], []box{}
+			for _, m := range s.painted[colour][1:] {
+				if len(m.corners) != 4 || m.corners[0].x == m.corners[2].x && m.corners[1].x == m.corners[0].x { // an error bar
+					continue
+				}
+				b := box{position: position{(m.corners[0].x + m.corners[2].x) / 2, (m.corners[0].y + m.corners[2].y) / 2}}
+				b.halfWidth = max(math.Abs(m.corners[0].x-b.x), math.Abs(m.corners[1].x-b.x))
+				isCentre := func(at position) bool { return math.Hypot(at.x-b.x, at.y-b.y) < 1e-6 }
+				if c.Kind != "latency-cdf" && !slices.ContainsFunc(line.corners, isCentre) { // A CDF has markers between its steps.
+					t.Errorf("%s: the marker at %v is not on the line %v", c.FileName(), b.position, line.corners)
+				}
+				surrounds := func(o box) bool { return isCentre(o.position) && b.halfWidth > o.halfWidth+1.5 }
+				if inner != nil && (m.Fill != "" || !slices.ContainsFunc(inner, surrounds)) {
+					t.Errorf("%s: the marker %v is no outline around one of %v", c.FileName(), b, inner)
+				}
+				markers = append(markers, b)
 			}
-			if slices.ContainsFunc(filled, func(other box) bool { return b.overlap(other) > 0 }) {
-				t.Errorf("%s: the marker at %v covers another", c.FileName(), b.position)
+			if inner = markers; len(markers) == 0 {
+				t.Errorf("%s has no markers in %s", c.FileName(), colour)
 			}
-			filled = append(filled, b)
 		}
+	}
+	if len(all) != 6 {
+		t.Errorf("got %d charts, want two of the measures, two load curves and two CDFs", len(all))
 	}
 }
 

@@ -90,7 +90,7 @@ func TestLoadCurves(t *testing.T) {
 		},
 		"searches without a peak": {
 			runs: []*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", ""), atPeak("occ", 50, result.PeakNone, "", result.LoadFailed)},
-			file: "load-curve-p99", want: []string{">≥ 20 clients<", "No peak: occ", "txn/s, log scale"}, absent: []string{"Rings", ">20 clients<"},
+			file: "load-curve-p99", want: []string{">≥ 20 clients<", "No peak: OCC", "txn/s, log scale"}, absent: []string{"Rings", ">20 clients<"},
 		},
 	} {
 		chart, svg := firstCurve(t, c.runs...)
@@ -121,7 +121,7 @@ func TestNoLoadCurveWithoutLoads(t *testing.T) {
 
 func TestOtherChartsNameThePeakLoad(t *testing.T) {
 	c := New(reports.NewOverview([]*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", "")})).Throughput(nil)
-	if notes := strings.Join(c.Footnotes(), "\n"); !strings.Contains(notes, "Lower bound: 2pl\nEach value is measured at its own peak load") {
+	if notes := strings.Join(c.Footnotes(), "\n"); !strings.Contains(notes, "Lower bound: 2PL\nEach value is measured at its own peak load") {
 		t.Errorf("footnotes: %s", notes)
 	}
 	if csv := c.Data.CSV(); !strings.HasPrefix(csv, "protocol,load,throughput,") || !strings.Contains(csv, "\n2pl,20,1000,") {

@@ -1,9 +1,52 @@
 package charts
 
 import (
+	"slices"
+	"strings"
+
+	"interleave/internal/render/plot"
+	"interleave/internal/render/ranktext"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
+
+// atBestValues returns the set whose configurations have each protocol at its own best values, as the table of the answer
+// has them. It returns nil unless that needs charts of its own; see rank.View.AtBestValues.
+func (s *Set) atBestValues() *Set {
+	view := s.view.AtBestValues()
+	if view == nil {
+		return nil
+	}
+	best, entries := *s, variantsIn(s.confs...)
+	best.confs, best.focus, best.optima, best.extents = nil, view.Focus(), nil, map[string][2]*plot.Extent{}
+	for _, c := range view.Configurations {
+		conf := &configuration{Values: c.Values, title: ranktext.StableTitle(c.Values), label: ranktext.Title(&c), origins: map[string]*configuration{}}
+		for _, v := range c.Variants {
+			at := slices.IndexFunc(entries, func(e *reports.Entry) bool { return e.Runs[0] == v.Runs[0] })
+			if at < 0 { // The caller has removed it from the overview.
+				return nil
+			}
+			conf.Variants, conf.origins[v.ID] = append(conf.Variants, *entries[at]), s.confOf[entries[at]]
+		}
+		for _, v := range variantsIn(conf) {
+			s.confOf[v] = conf
+		}
+		best.confs = append(best.confs, conf)
+	}
+	best.panels = best.panelsAlong(view.Axis)
+	for i := range best.panels {
+		p := &best.panels[i]
+		p.title += " best"
+		s.captions[p.title] = strings.TrimPrefix(p.caption+", "+ranktext.AtBestValues(view.Of), ", ")
+	}
+	return &best
+}
+
+// AtBestValues reports whether the chart has each protocol at its own best values. It is part of the simulator's
+// implementation.
+func (c *Chart) AtBestValues() bool {
+	return len(c.subject.confs) > 0 && c.subject.confs[0].origins != nil
+}
 
 func (s *Set) isOptimum(v *reports.Entry) bool { return s.optima[v.Runs[0]] }
 

@@ -108,7 +108,7 @@ func (p *panel) axisNotes(s *Set) (notes []string) {
 		}
 	}
 	if anyVariant(s.isOptimum, p.confs...) {
-		notes = append(notes, "Rings: the best "+s.view.By.Metric().Title()+" of a series, if significant")
+		notes = append(notes, ranktext.RingsNote(s.view.By))
 	}
 	if following != nil {
 		notes = append(notes, "Also varied: "+strings.Join(following, ", "))

@@ -37,7 +37,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 				continue
 			}
 			c.Canvas.Begin("", b.Label()+" "+cmp.Or(e.Settings, "default")+": "+mx.Format(x)+", "+my.Format(y))
-			c.Canvas.Path("fill pale", seriesstyle.ScaledMarker(style, p.x.At(x), p.y.At(y), pointScale))
+			c.Canvas.Path("fill pale", seriesstyle.ScaledMarker(style, p.x.At(x), p.y.At(y), markerScale))
 			c.Canvas.End()
 		}
 		var line draw.Path

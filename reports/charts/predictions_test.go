@@ -42,7 +42,7 @@ func TestOneStyleForEachKind(t *testing.T) {
 		if solid != 1 || dashed != 1 || points != 3 {
 			t.Errorf("%s: %d solid lines, %d dashed ones and %d markers, want 1, 1 and 3", kind, solid, dashed, points)
 		}
-		if c.Legend[0].Text != "2pl measured" || c.Legend[1].Text != "2pl predicted" {
+		if c.Legend[0].Text != "2PL measured" || c.Legend[1].Text != "2PL predicted" {
 			t.Errorf("%s: the legend has %s and %s", kind, c.Legend[0].Text, c.Legend[1].Text)
 		}
 	}

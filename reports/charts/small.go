@@ -8,7 +8,8 @@ import (
 )
 
 // Main returns the four small charts of a report's first screen, for each of a sample of the panels. The first group has
-// the configuration with the index focus, and the first chart of a group has the ranking's metric. The charts have no
+// the values of the answer's table: those of the configuration with the index focus, unless each protocol is at its own best
+// values. The first chart of a group has the ranking's metric, and a chart without values is left out. The charts have no
 // legends, but a group has one if it needs it. There are no groups if nothing committed. It is part of the simulator's
 // implementation.
 func (s *Set) Main(focus int) []Group {
@@ -43,7 +44,10 @@ func (s *Set) ByClass(focus int) []Group {
 	return s.smallGroups(focus, by)
 }
 
-func (s *Set) smallGroups(focus int, by []measure) []Group {
+func (s *Set) smallGroups(focus int, by []measure) (groups []Group) {
+	if s.best != nil {
+		groups = s.best.smallGroups(s.best.focus, by)
+	}
 	hasFocus := func(p panel) bool {
 		return 0 <= focus && focus < len(s.confs) && slices.Contains(p.confs, s.confs[focus])
 	}
@@ -53,5 +57,5 @@ func (s *Set) smallGroups(focus int, by []measure) []Group {
 	}
 	small := *s
 	small.format = s.reduced()
-	return small.compare(panels, by)
+	return append(groups, small.compare(panels, by)...)
 }

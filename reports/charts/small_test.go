@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/testutil/fake"
@@ -47,23 +48,64 @@ func TestMainHasFourSmallCharts(t *testing.T) {
 
 func TestByClass(t *testing.T) {
 	g := New(reports.NewOverview([]*reports.Result{halfOfHundred("occ", 0)})).ByClass(0)[0]
-	if want := "throughput_short latency_p99_ns_short starved_short throughput_long latency_p99_ns_long starved_long"; titlesOf(g) != want {
+	if want := "throughput_short latency_p99_ns_short starved_short throughput_long starved_long"; titlesOf(g) != want { // long has no commit, and so no latency
 		t.Errorf("got %s, want %s", titlesOf(g), want)
 	}
 }
 
-func TestOnlyDecidedOptimaAreRinged(t *testing.T) {
+func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
 	ring := regexp.MustCompile(`<path class="range" d="[^"]*a8 8 .*?<title>([^:]*)`)
-	for setting, want := range map[string][]string{"mpl": {"b, mpl 2"}, "ops": nil} { // order: each is tried alone
+	for setting, want := range map[string][]string{"mpl": {"a, mpl 1", "b, mpl 2"}, "ops": nil} { // order: each is tried alone
 		s := ForPaper(reports.Ranking{}.ChartOverview(fake.TwoProtocols(setting, 20, 90, 40))) // a is flat
 		for _, c := range []Chart{s.Main(0)[0].Charts[0], s.All()[0]} {
 			var got []string
 			for _, m := range ring.FindAllStringSubmatch(c.SVG(), -1) {
 				got = append(got, m[1])
 			}
-			if !slices.Equal(got, want) || slices.ContainsFunc(c.Description().Sentences, isRingNote) != (want != nil) {
+			if slices.Sort(got); !slices.Equal(got, want) || slices.ContainsFunc(c.Description().Sentences, isRingNote) != (want != nil) {
 				t.Errorf("%s: rings at %q with %q, want %q", setting, got, c.Explanations(), want)
 			}
 		}
+	}
+}
+
+func TestAPanelWithoutDeadlinesHasNoEmptyChart(t *testing.T) {
+	with, without := fake.WithDeadline("2pl", time.Second, 9000, 9000), fake.Point("2pl", `"deadline":"none"`, 1, 100, 1)
+	with.Spec, without.Classes = []byte(`{"protocol":"2pl","deadline":"1s","seed":1}`), halfOfHundred("", 0).Classes
+	groups := New(reports.Ranking{}.WithLayout(dimension.Layout{X: "protocol"}).ChartOverview([]*reports.Result{with, without})).Main(0)
+	for _, g := range groups {
+		for _, c := range g.Charts {
+			if cells := c.Data.Rows[0].Cells; cells[len(cells)-2].Raw == "" {
+				t.Errorf("%s is empty", c.Label())
+			}
+		}
+	}
+	if len(groups) != 2 || !strings.Contains(titlesOf(groups[0]), "missed") || !strings.Contains(titlesOf(groups[1]), "starved") {
+		t.Errorf("want the missed share with a deadline, and the starved share without, got %d groups", len(groups))
+	}
+}
+
+// The lead is largest at the fourth of five values, which an even sample of four skips. The protocols change places.
+func TestPanelsHaveTheLargestLeadAndOneOrder(t *testing.T) {
+	runs := fake.TwoProtocols("ops", -10, -5, 10, 90, 20)
+	for _, r := range runs {
+		r.Classes, r.Breakdown[0] = halfOfHundred("", 0).Classes[:1], 1e6
+	}
+	s := New(reports.Ranking{}.ChartOverview(runs))
+	var shown []string
+	for _, g := range s.LatencyCDFs() {
+		shown = append(shown, g.Title)
+	}
+	if want := []string{"ops 1", "ops 3", "ops 4", "ops 5"}; !slices.Equal(shown, want) {
+		t.Errorf("the CDFs show %q, want %q", shown, want)
+	}
+	bars := s.Time().Charts
+	for _, c := range bars {
+		if svg := c.SVG(); strings.Index(svg, ">b<") > strings.Index(svg, ">b, ") || strings.Index(svg, ">b, ") > strings.Index(svg, ">a, ") {
+			t.Errorf("%s does not begin with b, which leads in the last column of the table", c.Label())
+		}
+	}
+	if len(bars) != 5 || s.Protocols[0].Name != "b" {
+		t.Errorf("got %d breakdowns, and the legend %v", len(bars), s.Protocols)
 	}
 }

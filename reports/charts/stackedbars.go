@@ -113,7 +113,7 @@ func (s *Set) stack(k *stackedBars) Group {
 		out.Legend = append(out.Legend, p.fill.sample(p.name, letter(i)))
 	}
 	out.Data = s.table(s.confs, k.columns())
-	for _, conf := range sampleCharts(s, s.confs) {
+	for _, conf := range s.withTelling(sampleCharts(s, s.confs)) {
 		c := Chart{Kind: k.name, Title: k.title, Note: k.note, Legend: out.Legend, Data: s.table([]*configuration{conf}, k.columns(absent...))}
 		c.Data.markAppended(len(absent))
 		if len(s.confs) > 1 {
@@ -133,8 +133,8 @@ func (s *Set) stackedBars(conf *configuration, k *stackedBars, most float64) (*d
 	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.nameWidth, s.width-valueWidth)
 	c.Text("mark", s.width, top-4, draw.End, k.whole.head.Shown)
 	height := r.axis(c, axis{Scale: x, name: k.axisTitle, unit: "%", perUnit: 0.01})
-	for i := range conf.Variants {
-		v, sum, y := &conf.Variants[i], 0.0, r.middle(i)
+	for i, v := range s.inOrder(conf) {
+		sum, y := 0.0, r.middle(i)
 		c.Begin(Tag(s.indexOf(v)), "")
 		r.write(c, i, k.whole.of(v).Shown)
 		for j, p := range k.parts {

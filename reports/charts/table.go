@@ -117,7 +117,7 @@ func (s *Set) table(confs []*configuration, columns []column) Table {
 // row returns the start of a row: the cells that name its configuration and its protocol.
 func (s *Set) row(conf *configuration, v *reports.Entry) Row {
 	r := Row{Class: Tag(s.indexOf(v)), Runs: v.Runs, named: v.Runs[0].Row}
-	for i, value := range conf.cells {
+	for i, value := range cmp.Or(conf.origins[v.Name], conf).cells {
 		if head := s.Overview.Heads[i]; head == dimension.WorkloadParam { // named rows may differ in some
 			value = v.Runs[0].Setting(head)
 		}

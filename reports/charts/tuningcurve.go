@@ -58,7 +58,6 @@ func (t *tuning) curve(d dimension.Dimension, m *tunereport.Metric) *Chart {
 		along := panel{axis: dimension.Axis{Dimension: d}, xs: scales[0]}
 		x, scale := along.xAxis(plotLeft, draw.Width)
 		p := linePlot{x: x, y: metricAxis(m.Title, m, extent.Scale(m.Kind(), true, 6, plotBottom, top)), swept: &scale, lines: lines}
-		p.dodge(along.xs)
 		p.drawAlong(c, along.xs)
 		c.Legend = lineLegend(p.lines, draw.Width)
 		c.Note = "Short runs of the search, without rejected values. Ringed: the chosen value"

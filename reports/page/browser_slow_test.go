@@ -20,6 +20,9 @@ func open(t *testing.T, p *browser.Page, others ...string) {
 	for i, theta := range []float64{0, 0.5, 0.9} {
 		for _, name := range append([]string{"2pl", "to", "occ"}, others...) {
 			r := result(name, "serializable", float64(1000-100*i), map[string]any{"theta": theta})
+			if name == "occ" { // A click on markers that coincide would reach only the innermost.
+				r.Throughput -= 300
+			}
 			r.OverTime = reports.OverTime{StepNS: 1e8, Commits: []uint64{100, 50}, Aborts: []uint64{0, 10}}
 			results = append(results, r)
 		}
@@ -58,7 +61,7 @@ func TestPickAndRead(t *testing.T) {
 			t.Errorf("the table shows %d rows of the picked protocol, want 3", n)
 		}
 		p.Press("Escape")
-		p.Click(chart + " .p2 .point")
+		p.Click(chart + " .p2 > :last-child .point") // The pointer must move to hover over the first value.
 		if n := count(`document.querySelector('#pick-p2').checked + document.querySelectorAll('.pick:checked').length`); n != 2 {
 			t.Error("a click on a line picks another protocol, or none")
 		}
@@ -69,7 +72,7 @@ func TestPickAndRead(t *testing.T) {
 			t.Errorf("hovering reads %q", got)
 		}
 		p.Hover("section:has([data-file=over-time]) .picture")
-		if got := p.Text("#hint"); !strings.HasPrefix(got, "after 50 ms") || !strings.Contains(got, "2pl: about 1,000") {
+		if got := p.Text("#hint"); !strings.HasPrefix(got, "after 50 ms") || !strings.Contains(got, "2PL: about 1,000") {
 			t.Errorf("over time, hovering reads %q", got)
 		}
 		p.Eval(`document.querySelector("`+chart+`").focus()`, nil)

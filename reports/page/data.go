@@ -3,6 +3,7 @@ package page
 import (
 	_ "embed" // for the template
 	"html/template"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -34,11 +35,20 @@ func data(t charts.Table, subject, file string, open bool) template.HTML {
 		Subject, File string
 		Omitted       int
 		Open          bool
-	}{t, subject, file, omitted, open})
+		Empty         []bool // by column; a saved file still has these columns
+	}{t, subject, file, omitted, open, emptyColumns(t)})
 	if err != nil {
 		panic("page: " + err.Error())
 	}
 	return template.HTML(b.String())
+}
+
+// emptyColumns reports for each column whether it has nothing but dashes.
+func emptyColumns(t charts.Table) (empty []bool) {
+	for i := range t.Heads {
+		empty = append(empty, !slices.ContainsFunc(t.Rows, func(r charts.Row) bool { return r.Cells[i].Shown != "–" }))
+	}
+	return empty
 }
 
 func runs(results []*reports.Result) charts.Table {

@@ -20,7 +20,7 @@ func TestErrorsComeFirstAndPredictionsDoNotCompete(t *testing.T) {
 	if strings.Contains(first, "cpu-log") || !strings.Contains(rest, "cpu-log") {
 		t.Error("want the fitted costs beside the errors, and not in the heading")
 	}
-	for _, want := range []string{"<b>occ measured</b> has the highest", "median error of 217.5%", "385.0%", "50.0%", "busy CPUs", ">measured on servers, with no added delays ·"} {
+	for _, want := range []string{"<b>OCC measured</b> has the highest", "median error of 217.5%", "385.0%", "50.0%", "busy CPUs", ">measured on servers, with no added delays ·"} {
 		if !strings.Contains(first, want) {
 			t.Errorf("the first screen lacks %q", want)
 		}

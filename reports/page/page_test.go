@@ -88,13 +88,13 @@ func TestBars(t *testing.T) {
 		t.Errorf("%d pictures, want %d", len(all), want)
 	}
 	for _, p := range all {
-		for _, name := range []string{">2pl<", ">occ<", ">si *<"} {
+		for _, name := range []string{">2PL<", ">OCC<", ">SI *<"} {
 			if !strings.Contains(p, name) {
 				t.Errorf("%s is missing in %s", name, p)
 			}
 		}
 	}
-	for _, want := range []string{"(<b>2pl</b>) has the highest throughput", "d1occ", "simulate run --protocol si", "2pl, lock wait: 80%"} {
+	for _, want := range []string{"(<b>2PL</b>) has the highest throughput", "d1occ", "simulate run --protocol si", "2PL, lock wait: 80%"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("%q is missing", want)
 		}
@@ -152,7 +152,7 @@ func TestLines(t *testing.T) {
 		}
 		var order []int
 		for _, v := range sorted[name] {
-			order = append(order, strings.Index(lines[0], fmt.Sprintf(">2pl, %s %v: ", name, v)))
+			order = append(order, strings.Index(lines[0], fmt.Sprintf(">2PL, %s %v: ", name, v)))
 		}
 		if order[0] < 0 || !slices.IsSorted(order) {
 			t.Errorf("%s: points at %v in %s", name, order, lines[0])
@@ -212,7 +212,7 @@ func TestPeaksOpenWithTheirCurves(t *testing.T) {
 	if !strings.Contains(all[0], "p99 latency against throughput") || !strings.Contains(all[0], ">8 clients<") {
 		t.Errorf("the first picture is %s", all[0])
 	}
-	if !slices.ContainsFunc(all, func(p string) bool { return strings.Contains(p, "2pl, 8 clients: Throughput 1,000") }) {
+	if !slices.ContainsFunc(all, func(p string) bool { return strings.Contains(p, "2PL, 8 clients: Throughput 1,000") }) {
 		t.Error("no bar shows the throughput with its load")
 	}
 }
@@ -223,7 +223,7 @@ func TestCaveatsAreStatedOnce(t *testing.T) {
 		r.Breakdown[wire.PartAdmission], r.Breakdown[wire.PartNetwork] = 1e9, 1e9
 	}
 	page := strings.ReplaceAll(write(t, runs), "\u00a0", " ")
-	for _, want := range []string{"Client limit:", "Hidden by the total:", "under to, long 10"} {
+	for _, want := range []string{"Client limit:", "Hidden by the total:", "under TO, long 10"} {
 		if n := strings.Count(page, want); n != 1 {
 			t.Errorf("%q occurs %d times", want, n)
 		}

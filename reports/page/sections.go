@@ -11,6 +11,8 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/frame"
+	"interleave/internal/render/label"
+	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/sequence"
@@ -50,9 +52,10 @@ func (r *report) takeOpening() template.HTML {
 	}
 	first := r.main[0].Charts
 	r.main = r.main[1:]
-	if curve := r.PeakCurve(scene); curve != nil && ranking.Default() {
-		// The curves that lead to the peaks take the place of the abort rate, which the table has.
-		first = []charts.Chart{*curve, first[0], first[2], first[3]}
+	if curve := r.PeakCurve(scene); curve != nil && ranking.Default() && r.Overview.View.Choice() == nil {
+		// The curves that lead to the peaks take the place of the abort rate, which the table has. They are those of one
+		// configuration, whereas the table of a choice has each protocol in another.
+		first = slices.Insert(slices.DeleteFunc(first, func(c charts.Chart) bool { return c.Kind == plot.AbortRate.Kind }), 0, *curve)
 	}
 	return sharedGrid(first...)
 }
@@ -118,10 +121,11 @@ func (r *report) predictions() frame.Section {
 }
 
 func (r *report) classes() frame.Section {
-	const perClass = 3
 	var body template.HTML
-	for row := range slices.Chunk(chartsOf(r.ByClass(r.focus)...), perClass) {
-		body += sharedGrid(row...)
+	for _, g := range r.ByClass(r.focus) {
+		for _, class := range r.results[0].Classes {
+			body += sharedGrid(slices.DeleteFunc(slices.Clone(g.Charts), func(c charts.Chart) bool { return c.Of != class.Name })...)
+		}
 	}
 	return section("Transaction classes", body)
 }
@@ -132,18 +136,35 @@ func (r *report) metrics() frame.Section {
 		sampled = "The charts of this report show a sample of the settings."
 	}
 	judged := rank.Compare(r.Overview.View.By, runset.WithoutPredictions(r.results)).Applicable()
-	optima := frame.Folded("Best values", frame.Table(ranktext.Optima(judged.Choice())))
+	best := ranktext.Optima(judged.Choice())
+	for _, row := range best.Rows {
+		if row.Cells != nil && r.results[0].Row == nil {
+			row.Cells[0].Text = label.Capitals(row.Cells[0].Text)
+		}
+	}
+	optima := frame.Folded("Best values", frame.Table(best))
 	return section("Main metrics", sharedGrid(chartsOf(r.main...)...)+optima+data(r.Figures(), "", "figures", false), sampled)
 }
 
-func (r *report) availability() frame.Section {
-	return section("Availability", data(r.Availability(), "", "availability", true),
-		"`Unavailable`: a shard that clients need commits nothing.",
-		"`Degraded`: throughput is below 70% of its mean before the fault, by more than noise;",
+// availabilityNotes explains the columns of the availability table, by their headings.
+var availabilityNotes = map[string]string{
+	runtext.ThroughputLost.Title:  "`Throughput lost`: against the same run with --fault none.",
+	runtext.UnavailableTime.Title: "`Unavailable`: a shard that clients need commits nothing.",
+	runtext.LongestFailover.Title: "`Failover`: until a new leader takes over.",
+	runtext.TimeToRecover.Title:   "`Time to recover`: from the start of a fault until the outage and the degraded time are over.",
+	runtext.DegradedTime.Title: "`Degraded`: throughput is below 70% of its mean before the fault, by more than noise; " +
 		"in an open loop, the backlog or the share of lost requests is above its former level.",
-		"`Failover`: until a new leader takes over.",
-		"`Time to recover`: from the start of a fault until the outage and the degraded time are over.",
-		"`Throughput lost`: against the same run with --fault none.")
+}
+
+func (r *report) availability() frame.Section {
+	t := r.Availability()
+	var notes []string
+	for i, empty := range emptyColumns(t) {
+		if text := availabilityNotes[t.Heads[i].Shown]; text != "" && !empty {
+			notes = append(notes, text)
+		}
+	}
+	return section("Availability", data(t, "", "availability", true), notes...)
 }
 
 func (r *report) peaks() frame.Section {
@@ -157,7 +178,7 @@ func (r *report) loadCurves() frame.Section {
 }
 
 func (r *report) starvation() frame.Section {
-	return section("Starvation", firstAndFolded(r.Overview.Starved, "Details by run"))
+	return section("Starvation", firstAndFolded(label.CapitalsIn(r.results, r.Overview.Starved...), "Details by run"))
 }
 
 func firstAndFolded(texts []string, others string) template.HTML {
@@ -235,7 +256,7 @@ func sequences(e sequence.Examples) frame.Section {
 }
 
 func (r *report) notes(source string) frame.Section {
-	body := firstAndFolded(r.Overview.Notes, "More notes")
+	body := firstAndFolded(label.CapitalsIn(r.results, r.Overview.Notes...), "More notes")
 	if own := r.Overview.OwnSettings; own != nil {
 		body += frame.Heading("Settings that a protocol chooses itself") + frame.Paragraphs(own...)
 	}

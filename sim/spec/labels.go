@@ -44,8 +44,8 @@ func (f *Field) printedUnits() (all []string) {
 			all = append(all, unit)
 		}
 	}
-	if f.Name == "rate" {
-		all = append(all, "arrivals/s")
+	if unit := map[string]string{"rate": "arrivals/s", "theta": "θ"}[f.Name]; unit != "" {
+		all = append(all, unit)
 	}
 	if strings.HasSuffix(f.row.Unit, "/s") {
 		all = append(all, "/s")

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/summary"
 	"interleave/reports"
@@ -29,6 +30,9 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	ranked, arranged := rank.Compare(rank.By{}, results), arrange(results)
 	panels := panelsOf(arranged, arranged.Configurations)
 	c := comparison{newPlotter(namesIn(arranged), measuresFor(false), timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
+	if best := arranged.AtBestValues(); best != nil { // The first charts have the values of the table.
+		panels, c.focus = append(bestPanels(best), panels...), &best.Configurations[best.Focus()]
+	}
 	measures := slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes)
 	c.cover(panels, measures)
 	c.optima = plot.Rings(arranged)
@@ -36,7 +40,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	text := summary.Narrate(ranked, results, webtext.Browser)
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
-		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
+		titled("Starvation", label.CapitalsIn(results, text.Starved[:min(1, len(text.Starved))]...)), // The charts lead to the single runs.
 	)}
 	v := &view{Failures: blocks("failure", text.Failures)}
 	v.setAnswer(summary.Answer(arranged, webtext.Browser), c.series.byID)
@@ -73,7 +77,7 @@ func (c *comparison) page(whole *panel) page {
 		p.Charts = append(p.Charts, c.chart(whole, m))
 	}
 	for i, m := range slices.Concat(c.main, c.classes) {
-		p.Charts[i].Files = c.files(runs, m)
+		p.Charts[i].Files = c.files(whole, m)
 	}
 	at := slices.Index(whole.configurations, c.focus)
 	if at < 0 {
@@ -127,10 +131,10 @@ func (c *comparison) distributions(runs []*reports.Result) (all []chart) {
 	return all
 }
 
-// files returns the exported figures of a measure over the runs.
-func (c *comparison) files(runs []*reports.Result, m measure) (files []chartFile) {
-	for _, e := range c.figuresOf(runs, m.Kind) {
-		if cmp.Or(e.Of, metric.All) == m.By.Metric().Class {
+// files returns the exported figures of a measure over a panel.
+func (c *comparison) files(p *panel, m measure) (files []chartFile) {
+	for _, e := range c.figuresOf(p.runs(), m.Kind) {
+		if cmp.Or(e.Of, metric.All) == m.By.Metric().Class && e.AtBestValues() == p.has(isAtBestValue) {
 			files = append(files, chartFile{e.FileName(), e.Caption()})
 		}
 	}

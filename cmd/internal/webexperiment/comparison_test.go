@@ -12,6 +12,7 @@ import (
 	"interleave/internal/render/summary"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/charts"
 )
 
 // sweepOf returns runs with the given throughputs, at the values 2, 4, 6 and so on of the setting in the format.
@@ -22,8 +23,8 @@ func sweepOf(protocol, format string, throughputs ...float64) (all []*reports.Re
 	return all
 }
 
-func TestOnlyDecidedOptimaAreRinged(t *testing.T) {
-	for format, want := range map[string][]string{`"mpl":%d`: {"2PL at 4", "TO at 6"}, `"ops":%d`: nil} { // order: each is tried alone
+func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
+	for format, want := range map[string][]string{`"mpl":%d`: {"2PL at 4", "TO at 6", "OCC at 4"}, `"ops":%d`: nil} { // order: each is tried alone
 		results := slices.Concat(sweepOf("2pl", format, 100, 500, 300), sweepOf("to", format, 100, 400, 700), sweepOf("occ", format, 200, 201, 200))
 		p := comparisonView(results, nil, &timelineLinks{listed: true}).Pages[0]
 		for _, c := range p.Charts {
@@ -55,6 +56,29 @@ func TestOptimaAcrossPagesAreNotRinged(t *testing.T) {
 	}
 }
 
+func TestTheFirstPageHasTheValuesOfTheTable(t *testing.T) {
+	const few, many = `"mpl":2,"ops":%d`, `"mpl":4,"ops":%d`
+	results := slices.Concat(sweepOf("2pl", few, 900, 800, 700, 600), sweepOf("2pl", many, 950, 300, 200, 100),
+		sweepOf("to", few, 400, 350, 250, 150), sweepOf("to", many, 850, 750, 650, 50))
+	for i, r := range results {
+		r.Command = fmt.Sprint("simulate run --seed ", i) // It links a chart to its files.
+	}
+	v := comparisonView(results, charts.New(reports.Ranking{}.ChartOverview(results)).All(), &timelineLinks{listed: true})
+	p := v.Pages[v.Focus]
+	for i, line := range p.Charts[0].Lines {
+		row := v.Answer.Tables[0].Rows[i]
+		for j, at := range line {
+			if at.Text != row.Cells[j+1].Text || row.Cells[0].Text != p.Sweep.Series[i].Short {
+				t.Errorf("%s at %s: the chart has %s, and the table %+v", p.Sweep.Series[i].Short, p.Sweep.Points[j].Label, at.Text, row)
+			}
+		}
+	}
+	got := fmt.Sprint(p.Title, len(p.Charts[0].Lines), p.Charts[0].Files[0].Name, len(p.Charts[0].Files), len(v.Pages[1].Charts[0].Files))
+	if want := fmt.Sprint("With the best MPL for each", 2, "throughput-best", 1, 1); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestOneAnswerCoversAllPages(t *testing.T) {
 	const level, apart = `"ops":2,"mpl":%d`, `"ops":8,"mpl":%d`
 	results := slices.Concat(sweepOf("2pl", level, 100, 200, 300), sweepOf("to", level, 100, 200, 300),
@@ -68,10 +92,10 @@ func TestOneAnswerCoversAllPages(t *testing.T) {
 			t.Errorf("%+v has no marker", row)
 		}
 	}
-	p := v.Pages[1]
-	if v.Focus != 1 || p.Sweep.Cursor != 1 {
-		t.Errorf("the view opens point %d of page %d, which is not where the protocols differ most", p.Sweep.Cursor, v.Focus)
+	if cursor := v.Pages[v.Focus].Sweep.Cursor; v.Focus != 0 || cursor != 1 {
+		t.Errorf("the view opens point %d of page %d, which is not where the best values differ most", cursor, v.Focus)
 	}
+	p := v.Pages[2]
 	if rows := p.Sections[0].Blocks[0].Table.Rows; len(rows) != 9 {
 		t.Errorf("want the values of two protocols under each of three subheadings, got %+v", rows)
 	}

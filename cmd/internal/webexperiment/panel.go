@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
 	"interleave/reports"
 )
 
@@ -63,6 +64,17 @@ func panelsOf(view *rank.View, all []rank.Configuration) (lines []panel) {
 	}
 	return append(lines, barPanels(others)...)
 }
+
+// bestPanels is panelsOf for the result of rank.View.AtBestValues.
+func bestPanels(best *rank.View) []panel {
+	panels := panelsOf(best, best.Configurations)
+	for i := range panels {
+		panels[i].title = strings.TrimPrefix(panels[i].title+" · "+prose.Capitalized(ranktext.AtBestValues(best.Of)), " · ")
+	}
+	return panels
+}
+
+func isAtBestValue(v rank.Variant) bool { return len(v.Point) > 0 }
 
 func barPanels(all []*rank.Configuration) (panels []panel) {
 	if len(all) == 0 {

@@ -130,7 +130,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 		if mean.Half > 0 {
 			out.Interval = ranktext.IntervalText(rank.NewVariant(id, m.By.For(runs), runs))
 		}
-		out.Optimum = p.optima[runs[0]]
+		out.Optimum = p.isRinged(*c.WithID(id))
 		if m.Kind == plot.Starvation.Kind && p.isComplete(runs) {
 			label := strings.TrimSuffix(p.series.byID[id].Title+" · "+title(c.Values), " · ")
 			out.Worst = victimOf(runs, m.By.Metric().Class, label)
@@ -148,6 +148,11 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 	return out
 }
 
+// isRinged is false on a page that has only the best values.
+func (p *plotter) isRinged(v rank.Variant) bool {
+	return len(v.Runs) > 0 && p.optima[v.Runs[0]] && !isAtBestValue(v)
+}
+
 func (p *plotter) isUnsteady(runs []*reports.Result) bool {
 	return p.isComplete(runs) && steady.Of(runs...).NotSteady()
 }
@@ -163,7 +168,7 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
-	note("A ring marks the setting with the "+ranktext.Superlative(p.main[0].By), func(v rank.Variant) bool { return len(v.Runs) > 0 && p.optima[v.Runs[0]] })
+	note(ranktext.RingsNote(p.main[0].By), p.isRinged)
 	note("* "+ranktext.WeakerHeading, func(v rank.Variant) bool { return p.series.byID[v.ID].Weak })
 	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
 	note("× a run failed", func(v rank.Variant) bool { return panel.xs != nil && hasFailed(v.Runs) })

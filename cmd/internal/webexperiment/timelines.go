@@ -50,11 +50,11 @@ func (l *timelineLinks) record(results []*reports.Result) {
 	}
 }
 
-// bySeries reports whether each variant of a configuration needs a link of its own. At peak load, their clients differ,
-// and a parameter on the x-axis belongs to only some of them.
+// bySeries reports whether each variant of a configuration needs a link of its own. At peak load or at their best
+// values, their settings differ, and a parameter on the x-axis belongs to only some of them.
 func (l *timelineLinks) bySeries(c *rank.Configuration) bool {
 	ownParam := slices.ContainsFunc(c.Values, func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam })
-	return l.listed || ownParam || slices.ContainsFunc(c.Variants, isAtPeak)
+	return l.listed || ownParam || slices.ContainsFunc(c.Variants, isAtPeak) || slices.ContainsFunc(c.Variants, isAtBestValue)
 }
 
 // ofConfiguration returns "" unless the variants share a link, and each has a finished run.

@@ -167,7 +167,7 @@ func TestLayout(t *testing.T) {
 	}{
 		{link: "protocol=2pl,occ&distribution=uniform", want: []string{"2 bars"}},
 		{
-			link: "protocol=2pl,calvin&distribution=zipfian&theta=0.9,0", want: []string{"Zipfian keys Zipfian skew (θ) 0 0.9 2PL Calvin (stored procedures)"},
+			link: "protocol=2pl,calvin&distribution=zipfian&theta=0.9,0", want: []string{"Zipfian keys Zipfian skew (theta) 0 0.9 2PL Calvin (stored procedures)"},
 		},
 		{
 			link: "protocol=2pl&distribution=uniform&logic=client,node",
@@ -178,7 +178,7 @@ func TestLayout(t *testing.T) {
 			link: "protocol=2pl&distribution=uniform&retry=fixed,immediate&think=1ms,2ms",
 			want: []string{"Think time 1ms 2ms 2PL (retry=fixed) 2PL (retry=immediate)"},
 		},
-		{link: "protocol=to&distribution=uniform,zipfian&theta=0.5,0.9", want: []string{"Zipfian keys Zipfian skew (θ) 0.5 0.9 TO", "1 bars Uniform keys"}},
+		{link: "protocol=to&distribution=uniform,zipfian&theta=0.5,0.9", want: []string{"Zipfian keys Zipfian skew (theta) 0.5 0.9 TO", "1 bars Uniform keys"}},
 		{link: "protocol=2pl,spanner&distribution=uniform&clock-skew=1ms,2ms", want: []string{"Clock skew 1ms 2ms 2PL Spanner"}},
 		{link: "protocol=2pl&distribution=uniform&mpl=0,2,1", want: []string{"Multiprogramming level (MPL) 1 2 Unlimited 2PL"}},
 		{link: "protocol=2pl,calvin&distribution=uniform&param=calvin.epoch=3ms,1ms", want: []string{"Epoch 1ms 3ms 2PL Calvin (stored procedures)"}},
@@ -243,7 +243,7 @@ func TestDefaultExperiment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff([]string{"Zipfian keys Zipfian skew (θ) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
+	if diff := cmp.Diff([]string{"Zipfian keys Zipfian skew (theta) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
 		t.Error(diff)
 	}
 	first, _ := new(coordinator).start(t.Context(), startParams{start.Link}, nil)

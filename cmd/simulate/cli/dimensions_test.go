@@ -139,7 +139,7 @@ func TestWidthAndScaleAreStoredWithTheSweep(t *testing.T) {
 func TestLayoutFlags(t *testing.T) {
 	const sweep = "protocol: [2pl, to]\ndistribution: uniform\nclients: [2, 4, 8]\npipeline: [false, true]\nseed: 1..2"
 	for _, c := range []struct{ flags, names, texts, summary string }{
-		{"--x pipeline", "throughput-clients-2 throughput-clients-4 throughput-clients-8", "false|true|Pipeline", "by pipeline clients 2 protocol false true"},
+		{"--x pipeline", "throughput-best throughput-clients-2 throughput-clients-4 throughput-clients-8", "false|true|Pipeline", "by pipeline clients 2 protocol false true"},
 		{"--panels pipeline", "throughput", "(b) Pipeline = true", ""},
 		{"--panels protocol --pipeline=true", "throughput", "(b) TO", ""},
 		{"--panels metric --charts aborts --pipeline=true", "metrics", "Abort rate", ""},

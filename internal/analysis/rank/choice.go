@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/reports/result"
 )
 
 // Choice answers a sweep of settings that one can choose. Its comparison has a configuration for each set of conditions.
@@ -49,7 +50,7 @@ func (c *Comparison) choose() *Choice {
 			conf.Variants = s.Variants
 			continue
 		}
-		best := s.Contenders()[0]
+		best := s.optimum().Top
 		best.Name, best.PlainName = s.Row.Name, s.Row.PlainName
 		conf.Variants = append(conf.Variants, best)
 	}
@@ -83,4 +84,41 @@ func (c *Choice) Summarizes() bool {
 	return c.OfValues || !slices.ContainsFunc(c.optima, func(o Optimum) bool {
 		return o.Outcome == Unlike || len(c.Chosen) == 1 && slices.ContainsFunc(o.Top.Point, isPolicy)
 	})
+}
+
+// AtBestValues returns a view of the values that the table of a Choice has. Its configurations are the sets of conditions,
+// and each has those variants of v that are the best of their rows. It returns nil if one chart of v has these already:
+// as lines of their own, or as the optima along its x-axis.
+func (v *View) AtBestValues() *View {
+	choice := v.Applicable().Choice()
+	if choice == nil || choice.OfValues || !choice.Summarizes() || v.JudgedByFaults() {
+		return nil
+	}
+	best := &View{Comparison: new(*choice.Comparison), Layout: v.Layout, Axis: v.Axis, Base: v.Base, Of: choice}
+	best.choiceOf = best.Comparison // nothing is left to choose
+	if v.Layout.X == "" || slices.Contains(choice.Chosen, v.Axis.Dimension) {
+		best.Axis, _ = dimension.Longest(best.Points(), dimension.Dimension{}, false)
+	}
+	apart := slices.DeleteFunc(slices.Clone(choice.Chosen), func(d dimension.Dimension) bool { return !slices.Contains(v.Swept, d.Setting) })
+	alongAxis := slices.Equal(apart, []dimension.Dimension{v.Axis.Dimension})
+	// Unless the user has asked for that axis, a condition takes its place, as it does in the table.
+	if len(apart) == 0 || alongAxis && (best.Axis.Setting == "" || v.Layout.X != "") {
+		return nil
+	}
+	own := map[*result.Result]Variant{} // The choice may name the same runs differently.
+	for _, conf := range v.Configurations {
+		for _, x := range conf.Variants {
+			own[x.Runs[0]] = x
+		}
+	}
+	best.Configurations = slices.Clone(choice.Configurations)
+	for i, conf := range choice.Configurations {
+		best.Configurations[i].Variants = nil
+		for _, x := range conf.Variants {
+			variant := own[x.Runs[0]]
+			variant.Point = x.Point
+			best.Configurations[i].Variants = append(best.Configurations[i].Variants, variant)
+		}
+	}
+	return best
 }

@@ -2,6 +2,7 @@ package rank
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -83,9 +84,10 @@ func (c *Comparison) Choosable(d dimension.Dimension) bool {
 type Optimum struct {
 	Row Variant
 	Standing
-	Top  Variant   // it has the best mean
-	Tied []Variant // the others that Top does not beat, in the order of their values
-	// AtEdge says that Top has the lowest or the highest value of a setting, so that a better one may lie beyond.
+	Top  Variant   // it has the best mean, or ties with that and is better in the other main metrics
+	Tied []Variant // the others that the best mean does not beat, in the order of their values
+	// AtEdge says that Top has the best mean at the lowest or the highest value of a setting, so that a better one may lie
+	// beyond.
 	AtEdge bool
 }
 
@@ -122,17 +124,50 @@ func optimaOf(sweeps []Sweep) (all []Optimum) {
 		if len(s.Variants) < 2 || s.Row.UpperBound() {
 			continue
 		}
-		contenders := s.Contenders()
-		o := Optimum{Row: s.Row, Standing: s.Standing(), Top: contenders[0]}
-		for _, v := range s.Variants {
-			if v.Ranked() && v.among(contenders[1:]) && !o.Top.Beats(&v) {
-				o.Tied = append(o.Tied, v)
-			}
-		}
-		o.AtEdge = slices.ContainsFunc(o.Top.Point, s.endsAt)
-		all = append(all, o)
+		all = append(all, s.optimum())
 	}
 	return all
+}
+
+// largestSacrifice is the share of the best mean that a tie may cost. In noisy runs, far worse values are not beaten either.
+const largestSacrifice = 0.05
+
+func (s *Sweep) optimum() Optimum {
+	contenders := s.Contenders()
+	first := &contenders[0]
+	tied := slices.DeleteFunc(slices.Clone(contenders[1:]), func(v Variant) bool { return !v.Ranked() || first.Beats(&v) })
+	o := Optimum{Row: s.Row, Standing: s.Standing(), Top: *first}
+	// A value that could not be tested, or that did other work, is no tie.
+	if o.Outcome != Untested && o.Outcome != Unlike {
+		for _, v := range tied {
+			near := !first.Differs(&v) || math.Abs(v.Value.Mean-first.Value.Mean) <= largestSacrifice*first.Value.Mean
+			if near && v.betterOverall(&o.Top) {
+				o.Top = v
+			}
+		}
+	}
+	for _, v := range s.Variants {
+		if v.Name != o.Top.Name && (v.Name == first.Name || v.among(tied)) {
+			o.Tied = append(o.Tied, v)
+		}
+	}
+	o.AtEdge = o.Top.Name == first.Name && slices.ContainsFunc(o.Top.Point, s.endsAt)
+	return o
+}
+
+// betterOverall reports whether v beats o in more of the main metrics than o beats v.
+func (v *Variant) betterOverall(o *Variant) bool {
+	lead := 0
+	for _, by := range []By{{}, ByMissed, ByAbortRate, ByP99, ByStarved} {
+		by = by.For(slices.Concat(v.Runs, o.Runs))
+		switch x, y := NewVariant(v.Name, by, v.Runs), NewVariant(o.Name, by, o.Runs); {
+		case x.Beats(y):
+			lead++
+		case y.Beats(x):
+			lead--
+		}
+	}
+	return lead > 0
 }
 
 // endsAt reports whether a number is the lowest or the highest of its setting in the sweep, although others exist beyond it.

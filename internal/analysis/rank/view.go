@@ -20,6 +20,7 @@ type View struct {
 	Axis   dimension.Axis
 	Panels dimension.Dimension // the dimension that Layout.Panels names, if any
 	Base   string              // the ID of the variant that Layout.RelativeTo names, or ""
+	Of     *Choice             // set if it is the result of AtBestValues
 }
 
 // NewView arranges results for a layout. The view is usable even with an error, and then has the default in place of
@@ -154,6 +155,18 @@ func (v *View) Focus() (focus int) {
 		}
 	}
 	return focus
+}
+
+// Telling returns the indexes of the configurations that a sample should have: the focus, and the one with the largest lead.
+func (v *View) Telling() []int {
+	focus := v.Focus()
+	widest, largest := focus, 0.0
+	for i := range v.Configurations {
+		if m, _ := v.Configurations[i].Standing().Margin(); m.Factor > largest {
+			widest, largest = i, m.Factor
+		}
+	}
+	return []int{focus, widest}
 }
 
 // spread returns the range of the throughputs, as a share of the highest.

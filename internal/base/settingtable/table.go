@@ -53,7 +53,7 @@ var Rows = []Row{
 			"sequential": "Sequential",
 		},
 	},
-	{Name: "theta", Label: "Zipfian skew (theta)", AxisTitle: "Zipfian skew", AxisUnit: "θ"},
+	{Name: "theta", Label: "Zipfian skew (theta)", AxisTitle: "Zipfian skew", AxisUnit: "theta"},
 	{Name: "keys", Label: "Keys", AxisTitle: "Database size", AxisUnit: "keys"},
 	{Name: "ops", Label: "Transaction size", Unit: "operations", AxisTitle: "Operations per transaction"},
 	{Name: "read", Label: "Share of reads", Share: true, AxisTitle: "Read fraction"},

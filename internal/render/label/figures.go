@@ -19,6 +19,15 @@ func Series(variant string) string {
 	return cmp.Or(names.ProtocolAbbreviations[protocol], ProtocolTitle(protocol)) + variant[len(protocol):]
 }
 
+// Capitals returns the name of a protocol's variant with the capitals that papers use, since "to" reads as a word. Unlike
+// Series, it keeps the spelling.
+func Capitals(variant string) string {
+	if name := Series(variant); strings.EqualFold(name, variant) {
+		return name
+	}
+	return variant
+}
+
 var benchmarks = map[string]string{"ycsb": "YCSB", "tpcc": "TPC-C", "smallbank": "SmallBank"}
 
 // properName returns the name that the literature has for a value, or "" if it has none.
@@ -35,7 +44,7 @@ func properName(v dimension.Value) string {
 	case v.Keys.Theta == "":
 		return prose.Capitalized(v.Text)
 	default:
-		return prose.Capitalized(v.Keys.Name) + ", θ = " + v.Keys.Theta
+		return prose.Capitalized(v.Keys.Name) + ", theta = " + v.Keys.Theta
 	}
 }
 

@@ -1,11 +1,14 @@
 package label
 
 import (
+	"slices"
 	"strings"
 
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
 	"interleave/internal/render/prose"
+	"interleave/reports/result"
 )
 
 // ProtocolName returns the full name of a protocol for use inside a sentence, such as "two-phase locking" for 2pl. A
@@ -37,4 +40,23 @@ func FullName(protocol, variant string) string {
 	default:
 		return name + " (" + variant + ")"
 	}
+}
+
+// namePattern matches a word that may be the name of a protocol: one that opens a quotation, or that ends a phrase, as the
+// English word "to" does not. It also matches a flag with its value, which must stay as it is.
+var namePattern = lazyregexp.New("--\\S+ \\S+|`[\\w-]+[` ]|[\\w.=/-]*\\w(?:[,:;.)]+(?: |$)| under | and | \\(|$)")
+
+// CapitalsIn gives the protocols of the results their Capitals in each of the sentences, for a page whose table has those.
+func CapitalsIn(results []*result.Result, sentences ...string) (all []string) {
+	for _, text := range sentences {
+		all = append(all, namePattern().ReplaceAllStringFunc(text, func(match string) string {
+			name, _, _ := strings.Cut(match, " ")
+			name = strings.Trim(name, "`,:;.)")
+			if slices.ContainsFunc(results, func(r *result.Result) bool { return r.Row == nil && r.Protocol() == name }) {
+				return strings.Replace(match, name, Capitals(name), 1)
+			}
+			return match
+		}))
+	}
+	return all
 }

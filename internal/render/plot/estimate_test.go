@@ -2,7 +2,6 @@ package plot
 
 import (
 	"math"
-	"slices"
 	"testing"
 
 	"interleave/internal/analysis/metric"
@@ -45,14 +44,6 @@ func TestNoBarRunsToTheFloor(t *testing.T) {
 		e.Cover(v)
 		if low, _, open := v.On(e.Scale(metric.Time, true, 6, 0, 1)); low <= 0 || open != (half > 1000) {
 			t.Errorf("1,021 ± %v ends at %v; open: %v", half, low, open)
-		}
-	}
-}
-
-func TestDodge(t *testing.T) {
-	for room, want := range map[float64][]float64{100: {-8, 0, 0, 8}, 12: {-4, 0, 0, 4}} { // order: each is tried alone
-		if got := Dodge([]float64{12, 20, 10, 10}, 8, room); !slices.Equal(got, want) {
-			t.Errorf("within %v: got %v, want %v", room, got, want)
 		}
 	}
 }

@@ -3,7 +3,6 @@ package ranktext
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
@@ -54,8 +53,8 @@ func IntervalText(v *rank.Variant) string {
 
 // RowName returns the name of a variant in a table with marks. It has the capitals that papers use, since "to" reads as a word.
 func RowName(v *rank.Variant) string {
-	if name := label.Series(v.Name); strings.EqualFold(name, v.Name) && v.Runs[0].Row == nil {
-		return name
+	if v.Runs[0].Row == nil {
+		return label.Capitals(v.Name)
 	}
 	return v.Name
 }

@@ -27,7 +27,7 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	}
 	w, condition, ending := besideTable, "", "."
 	if choice := c.Choice(); choice != nil && choice.Summarizes() {
-		c, condition = choice.Conclusion(), "with the best "+prose.JoinAnd(chosenNames(choice))+" for each"
+		c, condition = choice.Conclusion(), AtBestValues(choice)
 		if choice.OfValues {
 			condition, w.ofValues = "under "+label.ProtocolName(c.Results[0].Settings().ProtocolLabel), true
 		}

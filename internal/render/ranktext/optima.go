@@ -83,6 +83,16 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 	return []answer.Cell{best, ties}
 }
 
+// RingsNote explains the optima that a chart marks.
+func RingsNote(by rank.By) string {
+	return "Rings: the " + Superlative(by) + " of each series; the other main metrics break ties"
+}
+
+// AtBestValues says at which values a choice compares its rows.
+func AtBestValues(c *rank.Choice) string {
+	return "with the best " + prose.JoinAnd(chosenNames(c)) + " for each"
+}
+
 func chosenNames(c *rank.Choice) (names []string) {
 	for _, d := range c.Chosen {
 		names = append(names, cmp.Or(map[string]string{"mpl": "MPL", "clients": "number of clients"}[d.Name()], d.Name()))

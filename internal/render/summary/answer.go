@@ -11,6 +11,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports/result"
@@ -51,6 +52,8 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 		sentences = append(sentences, prose.BindUnits(ranktext.WorstStarvation(c))+".") // The table does not name the class.
 	}
 	a.Caveats = slices.Concat(t.edge(), sentences[1:], a.Caveats)
+	a.Sentence = label.CapitalsIn(v.Results, a.Sentence)[0]
+	a.Critical, a.Caveats = label.CapitalsIn(v.Results, a.Critical...), label.CapitalsIn(v.Results, a.Caveats...)
 	return a
 }
 

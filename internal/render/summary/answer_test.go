@@ -51,7 +51,7 @@ func wantAnswer(t *testing.T, results []*result.Result, texts ...string) {
 func TestAnswerHasEachProtocolsBestValue(t *testing.T) {
 	const mpl = `"clients":64,"mpl":%d`
 	wantAnswer(t, slices.Concat(curve("2pl", mpl, 400, 500, 300), curve("to", mpl, 300, 699, 700)),
-		"With the best MPL for each, timestamp ordering (`to`) has the highest throughput: 700 txn/s, a lead of 1.4×.",
+		"With the best MPL for each, timestamp ordering (`TO`) has the highest throughput: 700 txn/s, a lead of 1.4×.",
 		"protocol | best MPL | ties with | throughput (txn/s) | abort rate | p99 latency | starved share\n",
 		"TO | 8 | 4 | 700 ±7 [best] |", "2PL | 4 | – | 500 ±5 |")
 }
@@ -59,7 +59,7 @@ func TestAnswerHasEachProtocolsBestValue(t *testing.T) {
 func TestAnswerShowsWhoLeadsWhere(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"ops":%d`, 900, 800, 300, 100), curve("to", `"ops":%d`, 900, 700, 600, 400))
 	runs[3].Unstable = true
-	wantAnswer(t, runs, "(`2pl`) has the highest throughput for ops 4, and timestamp ordering (`to`) for ops 8 to 16.",
+	wantAnswer(t, runs, "(`2PL`) has the highest throughput for ops 4, and timestamp ordering (`TO`) for ops 8 to 16.",
 		"2PL | 900 ±9 | 800 ±8 [best] | 300 ±3 | ~100 unstable [warning]", "lowest p99 latency | tie 10.0 ms", "Unstable:")
 }
 
@@ -99,7 +99,7 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 func TestAnUntestedValueIsNoTie(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"clients":%d`, 900, 100), curve("to", `"clients":%d`, 500, 600))
 	runs[0].Confidence.Throughput.Half = stats.NoInterval
-	wantAnswer(t, runs, "2PL | 2 (edge of the range) | too little data |", "`2pl` may do better beyond clients 2")
+	wantAnswer(t, runs, "2PL | 2 (edge of the range) | too little data |", "`2PL` may do better beyond clients 2")
 }
 
 func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {

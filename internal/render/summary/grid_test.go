@@ -23,12 +23,12 @@ func viewOf(results []*result.Result) *rank.View {
 }
 
 func TestSentenceOfAMapSaysWhere(t *testing.T) {
-	const to = "Timestamp ordering (`to`) has the highest throughput"
+	const to = "Timestamp ordering (`TO`) has the highest throughput"
 	for want, picture := range map[string][]string{ // order: independent cases
 		to + " for theta 0.9 to 1.2 with ops 1 to 3, by up to 1.5×.":                              {"====", "====", "ttt?", "ttt?"},
 		to + " mainly for theta 0.6 to 1.2, by up to 1.5×.":                                       {"====", "tttt", "t?tt", "tttt"},
 		to + " for theta 0.3 to 0.9 with ops 4 and for theta 1.2 with ops 1 to 2, by up to 1.5×.": {"===t", "===t", "===t", "tt=="},
-		to + " for ops 1, and two-phase locking (`2pl`) for theta 0.9 with ops 3.":                {"t==", "t==", "t=2"},
+		to + " for ops 1, and two-phase locking (`2PL`) for theta 0.9 with ops 3.":                {"t==", "t==", "t=2"},
 		"No lead in throughput is significant; there is too little data for theta 0.9.":           {"===", "===", "???"},
 		to + " in 5 of 25 configurations (such as theta 1.5, ops 5), by up to 1.5×.":              {"t===t", "=====", "==t==", "=====", "t===t"},
 	} {
@@ -98,7 +98,7 @@ func TestSweepHasOneLineForEachRemedy(t *testing.T) {
 	runs[0].MarkUnsteady("transient")
 	runs[0].AddNotes(note.Unsteady.With(longer))
 	runs[3].AddNotes(note.WindowTooShort.With(longer))
-	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2pl`); short window (`to`); use --extend both." {
+	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2PL`); short window (`TO`); use --extend both." {
 		t.Error(got)
 	}
 }

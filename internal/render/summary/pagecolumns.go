@@ -4,12 +4,15 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/label"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
@@ -64,6 +67,7 @@ func (t *pageTable) addMetrics(column func(*rank.Conclusion) pageColumn) {
 	if showsFailed(t.Comparison) {
 		t.columns = append(t.columns, textColumn(result.FailedMetric.Title(), failedColumn.cell))
 	}
+	t.addClasses(column)
 	remark := overheadColumn
 	if t.HasPeak() {
 		t.columns, remark = append(t.columns, textColumn("clients", clientsColumn.cell)), limitColumn
@@ -87,9 +91,24 @@ func (t *pageTable) addFaults(s *screen) {
 			return cell
 		}})
 		if isMain {
-			t.main = t.columns[len(t.columns)-1]
+			t.main = withLosses(t.columns[len(t.columns)-1])
 		}
 	}
+}
+
+// withLosses adds the share of lost requests to the cells of a column that stands alone. A protocol that recovers by
+// giving up requests would otherwise seem to do so for free.
+func withLosses(c pageColumn) pageColumn {
+	return pageColumn{c.head, func(conf int, v *rank.Variant) answer.Cell {
+		cell, lost := c.cell(conf, v), result.FailedMetric.Metric
+		if result.HasDeadlines(v.Runs...) {
+			lost = result.MissedMetric.Metric
+		}
+		if share, _ := metric.Mean(lost, v.Runs); share > 0 {
+			cell.Interval = prose.DotList([]string{cell.Interval, units.Share(share) + " " + lost.Name})
+		}
+		return cell
+	}}
 }
 
 func (t *pageTable) addBesideMain(c pageColumn) {

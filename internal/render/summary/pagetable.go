@@ -198,7 +198,7 @@ func (t *pageTable) along() answer.Table {
 	for _, other := range t.others {
 		name := ranktext.Superlative(other.By)
 		if !hasRivals(t.Comparison) {
-			name = other.By.Metric().Title() + " of " + ranktext.RowName(&rows[0])
+			name = other.By.Metric().Title() + " under " + ranktext.RowName(&rows[0])
 		}
 		add(answer.Row{Cells: answer.Cells(name)}, func(conf int) answer.Cell { return ranktext.LeaderCell(other.Standings[conf], hasRivals(t.Comparison)) })
 	}

@@ -21,8 +21,9 @@ export function lineChart(chart, sweep, sharedCursor, onVictim) {
 	// The solid line comes first, so that it shows through the gaps of the dashed ones.
 	const bottomUp = [...series.keys()].toSorted((a, b) => series[a].style.dash.localeCompare(series[b].style.dash))
 	const markers = (/** @type {Point} */ point, /** @type {number} */ j) => {
-		const values = chart.lines.map(line => line[j]), shifts = shiftsOf(values), showAll = points.length <= maxMarkers || j === cursor
-		return values.map((value, i) => (showAll || value.optimum || value.failed || value.unsteady) && pointMarker(value, point, series[i], shifts[i]))
+		const values = chart.lines.map(line => line[j]), showAll = points.length <= maxMarkers || j === cursor
+		const shown = bottomUp.filter(i => showAll || values[i].optimum || values[i].failed || values[i].unsteady)
+		return depthsOf(shown.map(i => values[i])).map((depth, k) => pointMarker(values[shown[k]], point, series[shown[k]], depth))
 	}
 	return h('div', {class: 'plot'},
 		h('svg', {...sharedCursor.slider(sweep), ...description, class: 'picture'},
@@ -81,34 +82,31 @@ function curves(segments, {style}, count) {
 }
 
 /**
- * Returns the horizontal shift in pixels of each marker of one point, so that those that would overlap stand side by side.
+ * Returns for each marker of one point how many of the earlier ones it would cover. As in the exported figures, it then
+ * becomes an outline around them.
  * @param {Value[]} values
  */
-function shiftsOf(values) {
-	const markerHeight = .05, markerWidth = 7, maxWidth = 28
-	const ascending = values.flatMap(({mark}, index) => mark ? [{at: mark.at, index}] : []).toSorted((a, b) => a.at - b.at)
-	/** @type {number[][]} */
-	const groups = []
-	for (const [i, {at, index}] of ascending.entries()) {
-		if (i === 0 || at - ascending[i - 1].at > markerHeight) groups.push([])
-		groups[groups.length - 1].push(index)
+function depthsOf(values) {
+	const near = .04 // of the height of the plot
+	/** @type {number[]} */
+	const depths = []
+	for (const {mark} of values) {
+		const covered = depths.filter((_, i) => mark && Math.abs((values[i].mark?.at ?? Infinity) - mark.at) < near)
+		depths.push(Math.max(-1, ...covered) + 1)
 	}
-	return values.map((_, index) => {
-		const group = groups.find(members => members.includes(index)) ?? [index]
-		const place = group.filter(other => other < index).length - (group.length - 1) / 2
-		return place * Math.min(markerWidth, maxWidth / group.length)
-	})
+	return depths
 }
 
 /**
  * @param {Value} value
  * @param {Point} point
  * @param {Series} series
- * @param {number} shift
+ * @param {number} depth
  */
-function pointMarker({mark, failed, unsteady, optimum}, point, {style, weak}, shift) {
-	return mark && h('svg', {x: percent(point.at), y: percent(1 - mark.at)}, h('g', {class: style.colour, transform: `translate(${shift})`},
-		h('path', {class: weak ? 'point hollow' : 'dot', d: style.marker}),
+function pointMarker({mark, failed, unsteady, optimum}, point, {style, weak}, depth) {
+	const scales = [.85, 1.3, 1.7, 2.05], filled = weak ? 'point hollow' : 'dot'
+	return mark && h('svg', {x: percent(point.at), y: percent(1 - mark.at)}, h('g', {class: style.colour},
+		h('path', {class: depth > 0 ? 'spread' : filled, d: style.marker, transform: `scale(${scales[Math.min(depth, scales.length - 1)]})`}),
 		optimum && h('circle', {class: 'optimum', r: 8}),
 		(failed || unsteady) && h('text', {class: failed ? 'failed' : undefined, y: -7, 'text-anchor': 'middle'}, failed ? '×' : '~'),
 	))
