@@ -134,6 +134,7 @@ func testOtherFindings(t *testing.T) {
 	simulated := map[string]string{
 		"no-interval":        tiny + "--protocol 2pl,occ --metric p50",
 		"latency-bound":      "--replication quorum --protocol 2pl,occ --distribution uniform --clients 4 --requests 300",
+		"no-effect":          tiny + "--protocol occ --max-attempts 3 --backoff-max 1s,5s",
 		"no-deadline":        tiny + "--protocol 2pl --deadline none,1s",
 		"unequal-thresholds": tiny + "--protocol occ --clients 200 --fsync 100us,10ms --metric late",
 		"baseline-notes":     "--protocol occ --keys 50 --distribution uniform --duration 300ms --warmup 10ms --fault none --fault pause:n1@200ms+10ms",
@@ -162,6 +163,23 @@ func testOtherFindings(t *testing.T) {
 				t.Error(problems)
 			}
 		})
+	}
+}
+
+func TestSweepOfIdenticalRunsSaysSo(t *testing.T) {
+	for flags, want := range map[string]string{
+		"--protocol sqlite --param busy-sleep=1ms --param busy-sleep=10ms":                     "busy-sleep give",
+		"--protocol spanner --clock-skew 0s --param epsilon-ratio=1 --param epsilon-ratio=5":   "epsilon-ratio give",
+		"--protocol calvin --read 0 --rmw 1 --param locks=shared --param locks=exclusive":      "locks give",
+		"--protocol occ,2pl --backoff-factor 1 --backoff-max 10ms,1s --clients 4,8 --seed 1,2": "all values of backoff-max give",
+		"--protocol occ --backoff-max 2ms,1s":                                                  "",
+		"--protocol 2pl,occ --clients 1 --theta 0.5,0.9":                                       "",
+		"--protocol occ --starvation-after 5ms,1s":                                             "",
+	} {
+		got := oneLine(stdoutOf(t, strings.Fields(skewed+"--requests 100 --warmup 20ms "+flags)...))
+		if strings.Contains(got, "No effect: ") != (want != "") || !strings.Contains(got, want) {
+			t.Errorf("%s: want %q in %s", flags, want, got)
+		}
 	}
 }
 

@@ -30,13 +30,14 @@ const (
 	latencyBound        = "latency-bound"        // the load is so light that throughput reflects only latency
 	noDeadline          = "no-deadline"          // goodput is ranked, and some runs have no deadline
 	noIsolation         = "no-isolation"         // a protocol guarantees no isolation
+	noEffect            = "no-effect"            // all values of a swept setting give the same runs
 	baselineNotes       = "baseline-notes"       // the runs without faults have findings of their own
 )
 
 // Kinds lists these kinds.
 var Kinds = []string{
 	incomplete, skippedChecks, isolationNote, allowedAnomaly, noInterval, undefinedStarvation, unequalThresholds, latencyBound,
-	noDeadline, noIsolation, baselineNotes,
+	noDeadline, noIsolation, noEffect, baselineNotes,
 }
 
 // A Writer words findings. Its zero value does so for simulate run.
@@ -110,6 +111,9 @@ func (w Writer) OfRanking(c *rank.Comparison) (all List) {
 	if low, high, found := runset.UnequalThresholds(class, c.Results); found {
 		all.add(unequalThresholds, unequal, w.Wording.Sprintf("Unequal thresholds: a request is late after %s in some runs, but after %s in others; to compare starvation, set %v and %v",
 			units.Time(low), units.Time(high), message.Setting("starvation-after"), message.SettingValue("starvation-rule", result.RuleOvertaken)))
+	}
+	if names := c.WithoutEffect(); names != nil {
+		all.add(noEffect, note.SeverityWarning, "No effect: all values of "+prose.JoinAnd(names)+" give identical runs")
 	}
 	all.add(latencyBound, note.SeverityWarning, ranktext.LatencyBound(c, w.Wording))
 	all.add(noDeadline, note.SeverityWarning, ranktext.WithoutDeadline(c)...)
