@@ -61,7 +61,8 @@ func TestCheckInput(t *testing.T) {
 func checkFacts(t *testing.T, out string) string {
 	t.Helper()
 	head, body, _ := strings.Cut(oneLine(out), "transactions:")
-	body = regexp.MustCompile(`\([^()]*\): cycle`).ReplaceAllString(body, "") // the description of an anomaly
+	body = regexp.MustCompile(`\((\d+) dependency cycles?\)`).ReplaceAllString(body, "×$1") // as counts were written before 0.10
+	body = regexp.MustCompile(`\([^()]*\): cycle`).ReplaceAllString(body, "")               // the description of an anomaly
 	facts := regexp.MustCompile(`\S*\d[\w-]*|\w+-[\w-]+|OTV|\b[rw]{2}\b|predicate|snapshot|serializable`).FindAllString(body, -1)
 	for _, field := range []string{`(\S+, seed \d+)`, `(?:found|observed) ([a-z-]+)`, `(?:promised:?|guaranteed) ([a-z-]+)`} {
 		m := regexp.MustCompile(field).FindStringSubmatch(head)
