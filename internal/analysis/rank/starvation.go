@@ -100,7 +100,7 @@ func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration)
 	return worst, in
 }
 
-// Unremarkable reports whether a caveat already states a victim, or it is Negligible.
+// Unremarkable reports whether a caveat already states a victim, or it is Minor.
 func (v Victim) Unremarkable() bool {
 	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
 		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && Negligible(metric.Share, c.Value, v.Share)
@@ -108,10 +108,10 @@ func (v Victim) Unremarkable() bool {
 			return true
 		}
 	}
-	return v.Negligible()
+	return v.Minor()
 }
 
-// Negligible reports whether a victim's share is too small to matter, and not what is ranked.
-func (v Victim) Negligible() bool {
+// Minor reports whether a victim's share is too small to matter, and not what is ranked.
+func (v Victim) Minor() bool {
 	return v.Share <= NegligibleShare && !v.Unbounded && !v.Variant.By.Metric().CountsStarved()
 }

@@ -51,7 +51,7 @@ func (s *screen) victims() string {
 		}
 		return s.Sentences([]string{ranktext.WorstStarvation(s.Comparison)})
 	}
-	_, rows = ranktext.StarvedClasses(s.Comparison, rank.Victim.Negligible) // a list must not omit the worst
+	_, rows = ranktext.StarvedClasses(s.Comparison, rank.Victim.Minor) // a list must not omit the worst
 	if len(rows) > maxClassRows {
 		title += " " + prose.Unbroken("("+strconv.Itoa(len(rows)-maxClassRows)+" more in --details)")
 		rows = rows[:maxClassRows]
