@@ -67,7 +67,13 @@ func checkAllocationsIn(t *testing.T, s setup, requests float64) {
 	w := newWorld(t, s)
 	w.seen.light = true
 	w.clients.Start()
-	run := func() { w.loop.RunUntil(w.loop.Now().Add(100 * time.Millisecond)) }
+	// A step goes on if no request has ended, because a deadlock stalls postgres for its deadlock_timeout of 1 s.
+	run := func() {
+		before, limit := w.seen.ended, w.loop.Now().Add(1500*time.Millisecond)
+		for w.seen.ended == before && w.loop.Now() < limit {
+			w.loop.RunUntil(w.loop.Now().Add(100 * time.Millisecond))
+		}
+	}
 	for range 10 {
 		run()
 	}
