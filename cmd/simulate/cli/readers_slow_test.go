@@ -33,6 +33,7 @@ var readerLines = map[string][]string{
 		"run --spec FILE", "explain --spec FILE", "nightly --dir NEW --spec FILE",
 		"tune --seed 1 --vary backoff=2ms,3ms --spec FILE", "sensitivity --vary backoff=3ms --spec FILE",
 	},
+	"--link":  {"run --link FILE"},
 	"--speed": nil, // It is read like --spec.
 	// No command writes these files.
 	"--sql": nil, "--schema": nil, "--file": nil, "--ycsb-file": nil,
