@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -134,17 +135,17 @@ func (r *run) share(parts ...wire.Part) (sum float64) {
 	return sum
 }
 
-// fallingBehind names the kind of device whose queue of background work has grown throughout the run. It returns nil
-// if no device is that far behind. No request waits for background work, so the measured throughput can be far
-// higher than the device can sustain.
+// fallingBehind names the kind of device whose queue of background work has grown throughout the run, with the settings
+// that control it. It returns "" if no device is that far behind. No request waits for background work, so the measured
+// throughput can be far higher than the device can sustain.
 func (r *run) fallingBehind() string {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for _, n := range r.Load.Nodes {
 		if n.CPUBacklog > limit {
-			return "CPUs"
+			return r.text(message.Sprintf("CPUs (%v)", message.Setting(cmp.Or(when(n.Group.CPUs > 0, "shared-cpus"), "cpus"))))
 		}
 		if n.DiskBacklog > limit {
-			return "data disks"
+			return r.text(message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io")))
 		}
 	}
 	return ""

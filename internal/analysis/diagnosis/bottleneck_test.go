@@ -114,8 +114,8 @@ func TestWaitsForAdmission(t *testing.T) {
 }
 
 func TestBackgroundWorkFallsBehind(t *testing.T) {
-	threshold(t, "so the CPUs", 500*ms, 501*ms, func(r *run, d time.Duration) { r.Load.Nodes = []Machine{{CPUBacklog: d}} })
-	disks := threshold(t, "so the data disks", 1000*ms, 1001*ms, func(r *run, d time.Duration) {
+	threshold(t, "so the CPUs (--cpus)", 500*ms, 501*ms, func(r *run, d time.Duration) { r.Load.Nodes = []Machine{{CPUBacklog: d}} })
+	disks := threshold(t, "so the data disks (--data-disks, --page-io)", 1000*ms, 1001*ms, func(r *run, d time.Duration) {
 		r.result.Latency.MaxNS = 100e6
 		r.Load.Nodes = []Machine{{DiskBacklog: d}}
 	})
