@@ -20,9 +20,7 @@ func ConfirmedCrossovers(by By, results []*result.Result) (all []result.Crossove
 	if len(results) < least {
 		return nil
 	}
-	compared := Compare(by, results).Applicable()
-	compared.setFamily(nil) // The correction over the series takes the place of that over a map.
-	for _, c := range compared.Crossovers() {
+	for _, c := range Compare(by, results).Applicable().Crossovers() {
 		if c.before.confirmed() && c.after.confirmed() {
 			all = append(all, c.stored(by.Metric()))
 		}

@@ -101,5 +101,5 @@ func TestOnlySweepsOfSeveralSettingsAreCorrected(t *testing.T) {
 	whole, line := compare(runs...), compare(runs[:12]...)
 	want(t, "2 1", wins(line), len(line.Crossovers()))
 	want(t, "0 0 0", wins(whole), len(whole.Crossovers()), wins(whole.Part(runs[:12])))
-	want(t, "2", len(ConfirmedCrossovers(ByThroughput, runs))) // result files keep their own correction
+	want(t, "1 0", len(ConfirmedCrossovers(ByThroughput, runs[:12])), len(ConfirmedCrossovers(ByThroughput, runs)))
 }
