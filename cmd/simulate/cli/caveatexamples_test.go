@@ -55,7 +55,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
 	caveat.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
 	caveat.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
-	caveat.TradeOff:        {metric: "short.p99", classes: "short:1:ops=1;long:1:ops=5", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
+	caveat.TradeOff:        {metric: "short.p99", classes: "short:1;long:1:ops=9", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
 	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, runresult.Availability{}) }},
 	caveat.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
