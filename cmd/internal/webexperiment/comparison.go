@@ -61,6 +61,7 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		v.Maps = append(v.Maps, newMap(&maps[i], panels, timelines))
 	}
 	v.AddResults(results)
+	v.Notes, v.MoreNotes = label.CapitalsIn(results, v.Notes...), label.CapitalsIn(results, v.MoreNotes...)
 	return v
 }
 

@@ -3,12 +3,14 @@ package webexperiment
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/note"
 	"interleave/internal/render/summary"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
@@ -40,6 +42,17 @@ func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
 				t.Errorf("%s by %s: got rings around %q, want %q", c.Title, p.Sweep.Title, got, want)
 			}
 		}
+	}
+}
+
+func TestNotesNameProtocolsAsTheTableDoes(t *testing.T) {
+	results := slices.Concat(sweepOf("2pl", `"ops":%d`, 100, 200), sweepOf("to", `"ops":%d`, 300, 400))
+	for _, r := range results[2:] {
+		r.AddNotes(note.LinkSaturated.Note())
+	}
+	notes := comparisonView(results, nil, &timelineLinks{listed: true}).Notes
+	if len(notes) != 1 || !strings.Contains(notes[0], "TO") {
+		t.Errorf("got %q, want one note that names TO", notes)
 	}
 }
 
