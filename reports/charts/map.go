@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/rank"
@@ -274,6 +275,9 @@ func (d *mapDrawing) keys() (all []Sample) {
 	if d.legend == nil {
 		return all
 	}
+	if slices.ContainsFunc(d.grid.Standings, rank.Standing.Unopposed) {
+		all = append(all, Sample{Text: ranktext.UnopposedLegend})
+	}
 	shades := Sample{Text: ranktext.ShadeLegend(d.grid.By), Width: swatchWidth * 1.5}
 	shades.Canvas.Begin("faint", "")
 	for i := range 3 {
@@ -286,8 +290,8 @@ func (d *mapDrawing) keys() (all []Sample) {
 // data returns a row for each variant of every configuration, including those that the picture omits.
 func (d *mapDrawing) data() Table {
 	g := d.grid
-	t, column := Table{Left: len(g.Swept) + 3}, g.By.Metric().String()
-	for _, head := range slices.Concat(g.Swept, []string{"protocol", "verdict", "winner", column, column + "_half_width", "lead_factor", "lead_difference"}) {
+	t, column := Table{Left: len(g.Swept) + 4}, g.By.Metric().String()
+	for _, head := range slices.Concat(g.Swept, []string{"protocol", "verdict", "winner", "tied", column, column + "_half_width", "lead_factor", "lead_difference"}) {
 		t.Heads = append(t.Heads, plain(head))
 	}
 	number := func(x float64, known bool) string { return map[bool]string{true: ftoa(x)}[known] }
@@ -299,7 +303,8 @@ func (d *mapDrawing) data() Table {
 		}
 		for _, v := range s.Variants {
 			row, won := Row{Runs: v.Runs, named: v.Runs[0].Row}, bounded && s.Best() == v.Name
-			for _, text := range append(s.Texts(), v.ID, string(s.Verdict()), winner, number(v.Value.Mean, !v.Undefined), number(v.Value.Half, v.Value.Known()),
+			tied := slices.ContainsFunc(s.Tied(), func(o rank.Variant) bool { return o.Name == v.Name })
+			for _, text := range append(s.Texts(), v.ID, string(s.Verdict()), winner, strconv.FormatBool(tied), number(v.Value.Mean, !v.Undefined), number(v.Value.Half, v.Value.Known()),
 				number(margin.Factor, won && margin.Factor > 0), number(margin.Difference, won)) {
 				row.Cells = append(row.Cells, plain(text))
 			}

@@ -33,13 +33,25 @@ func TestMapIsAFigure(t *testing.T) {
 	if !strings.Contains(c.SVG(), cell) {
 		t.Errorf("want %s in %s", cell, c.SVG())
 	}
-	for _, want := range []string{"zipfian 0.6,1,to,winner,to,1500,15,1.5,500,", "zipfian 0.3,2,2pl,too-little-data,,1000,200,,,", "zipfian 0.3,1,to,tie,,"} {
+	for _, want := range []string{"zipfian 0.6,1,to,winner,to,false,1500,15,1.5,500,", "zipfian 0.3,2,2pl,too-little-data,,false,1000,200,,,", "zipfian 0.3,1,to,tie,,true,"} {
 		if !strings.Contains(c.Data.CSV(), want) {
 			t.Errorf("want %s in\n%s", want, c.Data.CSV())
 		}
 	}
 	if caption := strings.Join(c.Description().Sentences, " "); !strings.Contains(caption, "`TO` for theta 0.6 with ops 1 to 2") || !strings.Contains(caption, "Bonferroni") {
 		t.Error(caption)
+	}
+}
+
+func TestCellNamesThoseThatTie(t *testing.T) {
+	runs := fake.Map("==", "==")
+	for _, r := range runs[:2] { // The noisy one keeps the others from sharing a significant lead.
+		runs = append(runs, fake.WithMetrics(map[string]string{"2pl": "occ", "to": "calvin"}[r.Protocol()], `"distribution":"zipfian","theta":0.3,"ops":1`, 1, [4]float64{500, 0.1, 1e7, 0}, 0.01))
+	}
+	runs[9].Throughput, runs[9].Confidence.Throughput.Mean, runs[9].Confidence.Throughput.Half = 400, 400, 700
+	m := New(reports.NewOverview(runs)).Maps()[0]
+	if got := m.Cells[0].Lines[0]; got != "theta 0.3, ops 1: tie (2PL, TO)" || !strings.Contains(m.Data.CSV(), "occ,tie,,false,") {
+		t.Errorf("%s, with\n%s", got, m.Data.CSV())
 	}
 }
 

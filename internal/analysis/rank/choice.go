@@ -20,6 +20,10 @@ type Choice struct {
 func (c *Comparison) Choice() *Choice {
 	if c.choiceOf != c {
 		c.choice, c.choiceOf = c.withParamsSwept().choose(), c
+		// The map of such a sweep has the cells from which the best values are taken, so both need the same test.
+		if c.choice != nil && !c.choice.OfValues && len(c.choice.Swept) < 2 {
+			c.choice.setFamily(c.Configurations[0].family)
+		}
 	}
 	return c.choice
 }

@@ -72,10 +72,17 @@ func (c *Conclusion) SharedLeads() []Lead {
 // their configuration. If there is one, a lead holds only among the ranked contenders.
 func (c *Conclusion) PassedOver() (all []Variant) {
 	for _, s := range c.Having(Decided) {
-		for _, v := range s.Others {
-			if !v.Ranked() && !v.Undefined && c.By.Sign()*v.Value.Mean >= c.By.Sign()*s.Leaders[0].Value.Mean {
-				all = append(all, v)
-			}
+		all = append(all, s.passedOver()...)
+	}
+	return all
+}
+
+// REQUIRES: the outcome is Decided.
+func (s Standing) passedOver() (all []Variant) {
+	leader := &s.Leaders[0]
+	for _, v := range s.Others {
+		if !v.Ranked() && !v.Undefined && leader.By.Sign()*v.Value.Mean >= leader.By.Sign()*leader.Value.Mean {
+			all = append(all, v)
 		}
 	}
 	return all

@@ -53,12 +53,15 @@ func (by By) ShadeLimits() [2]Margin {
 	return [2]Margin{{Factor: 1.3}, {Factor: 2}}
 }
 
-// Shade grades the size of a lead from 0 to 2. REQUIRES: the outcome is Decided.
+// Unopposed reports whether the winner is the only contender that can be ranked, so that its lead has no size.
+func (s Standing) Unopposed() bool { return s.Best() != "" && !s.Others[0].Ranked() }
+
+// Shade grades the size of a lead from 0 to 2, and is 0 if it has none. REQUIRES: the outcome is Decided.
 func (s Standing) Shade() (shade int) {
 	const rounding = 0.05 // A factor is shown with one decimal, and its shade must agree with that.
 	m, bounded := s.Margin()
 	for _, limit := range s.Leaders[0].By.ShadeLimits() {
-		if !bounded || m.Difference >= limit.Difference && (m.Factor+rounding >= limit.Factor || m.Factor == 0) {
+		if bounded && m.Difference >= limit.Difference && (m.Factor+rounding >= limit.Factor || m.Factor == 0) {
 			shade++
 		}
 	}
@@ -70,7 +73,7 @@ func (s Standing) Shade() (shade int) {
 func (c *Conclusion) TradeOff(others []*Conclusion) (at int, ok bool) {
 	var highest []float64
 	for i, s := range c.Standings {
-		if s.Best() == "" {
+		if s.Best() == "" || s.passedOver() != nil {
 			continue
 		}
 		margin, _ := s.Margin()
@@ -87,9 +90,10 @@ func (c *Conclusion) TradeOff(others []*Conclusion) (at int, ok bool) {
 	return at, highest != nil
 }
 
-// FairWinner returns the variant that beats all others, or nil if there is none or if a symptom flatters its value.
+// FairWinner returns the variant that beats all others, or nil if there is none, if a symptom flatters its value, or if a
+// contender that is not ranked has a better one.
 func (s Standing) FairWinner() *Variant {
-	if s.Best() == "" || s.Leaders[0].FlatteredBy() != 0 {
+	if s.Best() == "" || s.Leaders[0].FlatteredBy() != 0 || s.passedOver() != nil {
 		return nil
 	}
 	return &s.Leaders[0]

@@ -29,7 +29,7 @@ func TestShades(t *testing.T) {
 	shade := func(lead float64, options ...option) int {
 		return standing(ByThroughput, run("a", lead), run("b", 100, options...)).Shade()
 	}
-	want(t, "0 1 1 2 2", shade(124), shade(126), shade(194), shade(196), shade(110, livelocked))
+	want(t, "0 1 1 2 0", shade(124), shade(126), shade(194), shade(196), shade(110, livelocked))
 }
 
 func TestRegion(t *testing.T) {

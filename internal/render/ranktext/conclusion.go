@@ -136,7 +136,7 @@ func (t *conclusionText) outcome() Sentence {
 	case len(t.SoleLeads()) > 0:
 		return t.soleLeads()
 	case len(t.Leads) > 0:
-		return t.sharedLeads()
+		return t.sharedLeads().add(t.unseparated())
 	case len(unlike) > 0:
 		return plain("there is no winner in " + title + t.where(unlike) + ", because the " + t.rivals() + " did different work")
 	case len(untested) > 0:
@@ -189,7 +189,9 @@ func (t *conclusionText) where(standings []rank.Standing) string {
 		for _, values := range box {
 			spans = append(spans, t.span(values))
 		}
-		boxes, worded = append(boxes, " for "+strings.Join(spans, " with ")), worded && spans != nil && !slices.Contains(spans, "")
+		if worded = worded && spans != nil && !slices.Contains(spans, ""); worded {
+			boxes = append(boxes, " for "+spans[0]+prefixed(" with ", prose.JoinAnd(spans[1:])))
+		}
 	}
 	switch {
 	case worded && region.Exact:
@@ -290,6 +292,20 @@ func (t *conclusionText) sharedLeads() Sentence {
 		return plain("several " + t.rivals() + predicate)
 	default:
 		return t.wording.names(always).add(predicate + ", at times with others")
+	}
+}
+
+// unseparated returns a clause for shared leads that are no ties, which a table does not mark and a map hatches.
+func (t *conclusionText) unseparated() string {
+	decided := t.Having(rank.Decided)
+	open := slices.DeleteFunc(slices.Clone(decided), func(s rank.Standing) bool { return s.Verdict() != rank.TooLittleData })
+	switch len(open) {
+	case 0:
+		return ""
+	case len(decided):
+		return ", but there is too little data to separate them"
+	default:
+		return ", but in places there is too little data to separate them"
 	}
 }
 

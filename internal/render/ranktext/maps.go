@@ -19,10 +19,19 @@ const VerdictLegend = "tie: negligible lead · too little data: add seeds or run
 // mapMarks has the short forms of Verdicts.
 var mapMarks = map[rank.Verdict]string{rank.Tied: "tie", rank.TooLittleData: "░░░", rank.Incomparable: "–"}
 
+// unopposed takes the place of the margin of a winner that has no ranked rival, and UnopposedLegend explains it.
+const (
+	unopposed       = "only"
+	UnopposedLegend = unopposed + ": no rival can be ranked"
+)
+
 // MapCell returns the winner of a standing with its margin, or the mark of its verdict.
 func MapCell(s rank.Standing) answer.Cell {
 	if s.Verdict() != rank.Won {
 		return answer.Cell{Text: mapMarks[s.Verdict()]}
+	}
+	if s.Unopposed() {
+		return answer.Cell{Text: shortName(s.Leaders[0]), Interval: unopposed}
 	}
 	return answer.Cell{Text: shortName(s.Leaders[0]), Interval: marginText(rank.Lead{Leaders: s.Leaders, Standings: []rank.Standing{s}})}
 }
@@ -33,12 +42,12 @@ func shortName(v rank.Variant) string {
 	return RowName(&v)
 }
 
-// Candidates names the variants that tie, or among which there is too little data to choose. It returns "" unless they
-// are significantly ahead of the others.
+// Candidates names the variants that tie, or among which there is too little data to choose. It returns "" if no other
+// contender is behind them.
 func Candidates(s rank.Standing) string {
 	candidates, separator := s.Leaders, " or "
-	if s.Verdict() == rank.Tied && s.Outcome == rank.Decided {
-		candidates, separator = s.Tied(), ", "
+	if tied := s.Tied(); s.Verdict() == rank.Tied && len(tied) < len(s.Contenders()) {
+		candidates, separator = tied, ", "
 	}
 	var names []string
 	for _, v := range candidates {
@@ -53,6 +62,9 @@ func MapLegend(c *rank.Conclusion) string {
 	items := []string{"tie: negligible lead", mapMarks[rank.TooLittleData] + " " + Verdicts[rank.TooLittleData]}
 	if len(c.SoleLeads()) > 0 {
 		items = slices.Insert(items, 0, "name: the winner and its lead")
+	}
+	if slices.ContainsFunc(c.Standings, rank.Standing.Unopposed) {
+		items = append(items, UnopposedLegend)
 	}
 	if len(c.Having(rank.Uncontested, rank.Unranked, rank.Unlike)) > 0 {
 		items = append(items, mapMarks[rank.Incomparable]+" "+Verdicts[rank.Incomparable])
@@ -69,8 +81,13 @@ func ShadeLegend(by rank.By) string {
 // CellLines returns all that a cell of a map stands for: its settings, its verdict, and the value of each variant.
 func CellLines(c *rank.Comparison, s rank.Standing) []string {
 	verdict := Verdicts[s.Verdict()]
-	if mark := MapCell(s); s.Verdict() == rank.Won {
+	switch mark := MapCell(s); {
+	case s.Unopposed():
+		verdict = "only " + mark.Text + " can be ranked"
+	case s.Verdict() == rank.Won:
 		verdict = mark.Text + " wins" + prefixed(" by ", mark.Interval)
+	case Candidates(s) != "":
+		verdict += " (" + Candidates(s) + ")"
 	}
 	lines := []string{shortTitle(c, s.Configuration) + ": " + verdict}
 	for _, v := range s.InRankOrder() {

@@ -128,8 +128,12 @@ func TestOnlyNegligibleDifferencesAreMarkedAsTied(t *testing.T) {
 		for protocol, throughput := range []float64{500, second, 10} {
 			runs = append(runs, fake.Point(fmt.Sprint("p", protocol), `"ops":1`, 1, throughput, 100))
 		}
-		if a := Answer(viewOf(runs), nil); strings.Count(fmt.Sprint(a.Tables[0].Rows), "tied") != want || !strings.Contains(a.Sentence, "share the lead") {
+		a := Answer(viewOf(runs), nil)
+		if strings.Count(fmt.Sprint(a.Tables[0].Rows), "tied") != want || !strings.Contains(a.Sentence, "share the lead") {
 			t.Errorf("want %d marks in %+v", want, a)
+		}
+		if strings.Contains(a.Sentence, "too little data") != (want == 0) {
+			t.Errorf("with %d marks: %s", want, a.Sentence)
 		}
 	}
 }

@@ -147,6 +147,9 @@ func (g Grid) table() answer.Table {
 	return t
 }
 
+// wholeMapRows is the number of rows up to which the terminal shows all of a map.
+const wholeMapRows = 12
+
 // grid returns the table of a grid, with as many columns as fit.
 func (w *bodyWriter) grid(room int) string {
 	c, legend := w.Conclusion(), ""
@@ -154,6 +157,9 @@ func (w *bodyWriter) grid(room int) string {
 		legend = w.Wrap(ranktext.MapLegend(c))
 	}
 	rows := max(2, room-5-strings.Count(legend, "\n"))
+	if legend != "" { // A map is the answer, so remarks must not take its room.
+		rows = max(rows, wholeMapRows)
+	}
 	for n := min(len(w.Along(len(w.Swept)-1)), w.Width/minColumnWidth); ; n-- {
 		if t := newGrid(c, rows, n).table(); n <= 2 || t.Plain().OneLine(w.Width) {
 			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + legend + seeDetails(w.Printer, t.Note)

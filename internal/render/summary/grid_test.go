@@ -112,3 +112,41 @@ func TestValuesAgreeWithTheMap(t *testing.T) {
 		t.Error("want a winner only if the first row is the whole sweep")
 	}
 }
+
+func TestBestValuesAgreeWithTheMap(t *testing.T) {
+	var runs []*result.Result
+	for _, protocol := range []string{"2pl", "to"} {
+		for ops := range 4 {
+			runs = append(runs, curve(protocol, fmt.Sprintf(`"ops":%d,"clients":%%d`, 1+ops), 100, 200, 400, 1000)...)
+		}
+	}
+	for lead, wins := range map[float64]bool{1021: false, 1100: true} { // order: independent cases
+		runs[3].Throughput = lead
+		v := viewOf(runs)
+		if sentence := Answer(v, nil).Sentence; strings.Contains(sentence, "has the highest") != wins || (len(Maps(v)[0].SoleLeads()) > 0) != wins {
+			t.Errorf("with %v, the map has the leads %d: %s", lead, len(Maps(v)[0].SoleLeads()), sentence)
+		}
+	}
+}
+
+// 2pl has the lower latency, but does not sustain the load.
+func TestWinnerWithoutARankedRivalHasNoMarginAndNoTradeOff(t *testing.T) {
+	runs := fake.Map("t=", "==")
+	runs[0].Unstable = true
+	runs[1].Breakdown[0], runs[1].Breakdown[wire.PartBackoff] = 25, 75
+	if got := Answer(viewOf(runs), nil).TradeOff; strings.Contains(got, "lowest") {
+		t.Error(got)
+	}
+	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
+	if text := strings.Join(strings.Fields(w.grid(20)), " "); !strings.Contains(text, "0.3 TO only tie") || !strings.Contains(text, "only: no rival") {
+		t.Error(text)
+	}
+}
+
+func TestTerminalHasAllOfAMapOfTenRows(t *testing.T) {
+	runs := fake.Map(slices.Repeat([]string{"t="}, 10)...)
+	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
+	if text := w.grid(8); strings.Count(text, "TO") != 10 {
+		t.Error(text)
+	}
+}
