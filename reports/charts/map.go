@@ -303,8 +303,8 @@ func (d *mapDrawing) data() Table {
 		}
 		for _, v := range s.Variants {
 			row, won := Row{Runs: v.Runs, named: v.Runs[0].Row}, bounded && s.Best() == v.Name
-			tied := slices.ContainsFunc(s.Tied(), func(o rank.Variant) bool { return o.Name == v.Name })
-			for _, text := range append(s.Texts(), v.ID, string(s.Verdict()), winner, strconv.FormatBool(tied), number(v.Value.Mean, !v.Undefined), number(v.Value.Half, v.Value.Known()),
+			for _, text := range append(s.Texts(), v.ID, string(s.Verdict()), winner, strconv.FormatBool(s.IsTied(&v)),
+				number(v.Value.Mean, !v.Undefined), number(v.Value.Half, v.Value.Known()),
 				number(margin.Factor, won && margin.Factor > 0), number(margin.Difference, won)) {
 				row.Cells = append(row.Cells, plain(text))
 			}

@@ -77,7 +77,7 @@ func (c *Conclusion) PassedOver() (all []Variant) {
 	return all
 }
 
-// REQUIRES: the outcome is Decided.
+// passedOver is Conclusion.PassedOver for one configuration. REQUIRES: the outcome is Decided.
 func (s Standing) passedOver() (all []Variant) {
 	leader := &s.Leaders[0]
 	for _, v := range s.Others {

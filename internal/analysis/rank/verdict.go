@@ -44,6 +44,9 @@ func (s Standing) Tied() []Variant {
 	return all
 }
 
+// IsTied reports whether v is one of the contenders that tie for first place.
+func (s Standing) IsTied(v *Variant) bool { return v.among(s.Tied()) }
+
 // ShadeLimits returns the margins from which a lead has the second and the third shade of a map. They are differences
 // for a share, and factors for any other metric.
 func (by By) ShadeLimits() [2]Margin {

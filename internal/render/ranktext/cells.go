@@ -2,7 +2,6 @@ package ranktext
 
 import (
 	"math"
-	"slices"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
@@ -20,7 +19,7 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	cell := answer.Cell{Text: ValueCell(v)}
 	if mark := s.Mark(v); mark == rank.MarkBest {
 		cell.Mark = answer.Best
-	} else if mark == rank.MarkShared && slices.ContainsFunc(s.Tied(), func(o rank.Variant) bool { return o.Name == v.Name }) {
+	} else if mark == rank.MarkShared && s.IsTied(v) {
 		cell.Mark = answer.Tied
 	}
 	switch reason := Disqualification(s, v); {

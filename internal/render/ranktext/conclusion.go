@@ -136,7 +136,7 @@ func (t *conclusionText) outcome() Sentence {
 	case len(t.SoleLeads()) > 0:
 		return t.soleLeads()
 	case len(t.Leads) > 0:
-		return t.sharedLeads().add(t.unseparated())
+		return t.sharedLeads().add(t.inconclusiveClause())
 	case len(unlike) > 0:
 		return plain("there is no winner in " + title + t.where(unlike) + ", because the " + t.rivals() + " did different work")
 	case len(untested) > 0:
@@ -295,11 +295,10 @@ func (t *conclusionText) sharedLeads() Sentence {
 	}
 }
 
-// unseparated returns a clause for shared leads that are no ties, which a table does not mark and a map hatches.
-func (t *conclusionText) unseparated() string {
+// inconclusiveClause returns a clause for shared leads that are no ties, which a table does not mark and a map hatches.
+func (t *conclusionText) inconclusiveClause() string {
 	decided := t.Having(rank.Decided)
-	open := slices.DeleteFunc(slices.Clone(decided), func(s rank.Standing) bool { return s.Verdict() != rank.TooLittleData })
-	switch len(open) {
+	switch len(withTooLittleData(decided)) {
 	case 0:
 		return ""
 	case len(decided):
@@ -307,6 +306,10 @@ func (t *conclusionText) unseparated() string {
 	default:
 		return ", but in places there is too little data to separate them"
 	}
+}
+
+func withTooLittleData(standings []rank.Standing) []rank.Standing {
+	return slices.DeleteFunc(slices.Clone(standings), func(s rank.Standing) bool { return s.Verdict() != rank.TooLittleData })
 }
 
 // rival returns the noun for what is compared.
@@ -327,7 +330,7 @@ var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.By
 
 func (t *conclusionText) ties() Sentence {
 	level, about := t.Having(rank.Tie, rank.Undecided), " in "+t.By.Metric().Title()
-	open := slices.DeleteFunc(slices.Clone(level), func(s rank.Standing) bool { return s.Verdict() != rank.TooLittleData })
+	open := withTooLittleData(level)
 	occurs := func(s rank.Standing) bool {
 		return slices.ContainsFunc(s.Variants, func(v rank.Variant) bool { return v.Undefined || v.Value.Mean != 0 })
 	}

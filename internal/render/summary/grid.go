@@ -152,14 +152,11 @@ const wholeMapRows = 12
 
 // grid returns the table of a grid, with as many columns as fit.
 func (w *bodyWriter) grid(room int) string {
-	c, legend := w.Conclusion(), ""
-	if hasRivals(w.Comparison) {
-		legend = w.Wrap(ranktext.MapLegend(c))
+	c, legend, minRows := w.Conclusion(), "", 2
+	if hasRivals(w.Comparison) { // A map is the answer, so remarks must not take its room.
+		legend, minRows = w.Wrap(ranktext.MapLegend(c)), wholeMapRows
 	}
-	rows := max(2, room-5-strings.Count(legend, "\n"))
-	if legend != "" { // A map is the answer, so remarks must not take its room.
-		rows = max(rows, wholeMapRows)
-	}
+	rows := max(minRows, room-5-strings.Count(legend, "\n"))
 	for n := min(len(w.Along(len(w.Swept)-1)), w.Width/minColumnWidth); ; n-- {
 		if t := newGrid(c, rows, n).table(); n <= 2 || t.Plain().OneLine(w.Width) {
 			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + legend + seeDetails(w.Printer, t.Note)

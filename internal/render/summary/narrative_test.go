@@ -99,7 +99,7 @@ func TestLeadersIncludeTheBest(t *testing.T) {
 			}
 		}
 		got := narrate(results).Headline
-		if !strings.Contains(got[0], "at times with others") || strings.Contains(got[0], "`2pl`") {
+		if !strings.HasSuffix(got[0], "at times with others, but in places there is too little data to separate them.") || strings.Contains(got[0], "`2pl`") {
 			t.Errorf("2pl is fastest for theta %d: %q", level, got)
 		}
 	}
