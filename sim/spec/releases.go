@@ -181,6 +181,8 @@ var releases = []release{{
 	figures:   figuresWithoutMap,
 }, {
 	version: "0.10.0",
+}, {
+	version: "0.11.0",
 }}
 
 const (

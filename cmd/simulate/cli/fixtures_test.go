@@ -159,7 +159,11 @@ func TestStoredMeasurementProcedures(t *testing.T) {
 		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
 			t.Errorf("the slices have the windows %v, want four", windows)
 		}
-		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "results unchanged")
+		files := "results unchanged"
+		if filepath.Dir(unfinished) == "0.10.0" { // Even the layout of its reports is still the current one.
+			files = "identical contents"
+		}
+		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", files)
 
 		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
 		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")
@@ -183,6 +187,14 @@ func TestStoredConditionalSettings(t *testing.T) {
 		wantValues(t, fileText(t, results), stdoutOf(t, "run", "--spec", path, "--format", "json"), ".runs[].conditional_settings")
 		wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events and metrics")
 	})
+}
+
+// 0.10.0 stored one run for both values of a parameter without effect.
+func TestStoredSweepWithMergedRuns(t *testing.T) {
+	enterReleases(t, "0.10.0")
+	wantOutput(t, "verify 0.10.0/idle-sweep", exitOK, "3 runs reproduced: identical events and metrics")
+	stored := stdoutOf(t, "report", "0.10.0/idle-sweep", "--format", "json")
+	wantValues(t, stored, stdoutOf(t, "run", "--spec", "0.10.0/idle-sweep/spec.yaml", "--format", "json"), ".runs[].digest")
 }
 
 func TestStoredSweepsOverSeeds(t *testing.T) {

@@ -48,6 +48,9 @@ func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
 		if semver.Compare(release, "0.9.0") >= 0 {
 			want = append(want, "results-surge.json", "out-surge", "unfinished-measurement")
 		}
+		if semver.Compare(release, "0.10.0") >= 0 {
+			want = append(want, "results-policies.json", "test.json", "protocols", "python-out")
+		}
 		for _, name := range want {
 			if _, err := os.Stat(filepath.Join(release, name)); err != nil {
 				t.Error(err)

@@ -9,15 +9,18 @@ param:
 #  2pl-basic.detect-after: 100ms
 #  2pl-basic.detect-interval: 100ms
 #  2pl-basic.lock-timeout: "0s"
+#  2pl-basic.queue: fifo
 #  2pl-basic.recoverable: "false"
 #  2pl-basic.victim: youngest
 #  2pl-nowait.escalate-after: "0"
 #  2pl-nowait.granularity: row
 #  2pl-nowait.savepoint-locks: release
 #  2pl-nowait.update-lock: x
+#  2pl-ordered.queue: fifo
 #  2pl-timeout.escalate-after: "0"
 #  2pl-timeout.granularity: row
 #  2pl-timeout.lock-timeout: 50ms
+#  2pl-timeout.queue: fifo
 #  2pl-timeout.savepoint-locks: release
 #  2pl-timeout.update-lock: x
 #  2pl-waitdie.escalate-after: "0"
@@ -37,6 +40,7 @@ param:
 #  2pl.escalate-after: "0"
 #  2pl.granularity: row
 #  2pl.lock-timeout: "0s"
+#  2pl.queue: fifo
 #  2pl.savepoint-locks: release
 #  2pl.update-lock: x
 #  2pl.victim: youngest
@@ -83,6 +87,7 @@ param:
 #  mv2pl.escalate-after: "0"
 #  mv2pl.granularity: row
 #  mv2pl.lock-timeout: "0s"
+#  mv2pl.queue: fifo
 #  mv2pl.savepoint-locks: release
 #  mv2pl.update-lock: x
 #  mv2pl.victim: youngest
@@ -101,16 +106,19 @@ param:
 #  postgres.enable_indexscan: "on"
 #  postgres.lock_timeout: "0s"
 #  postgres.plan: assumed
+#  postgres.wakeup-time: 200us
 #  rc.detect: immediate
 #  rc.detect-after: 100ms
 #  rc.detect-interval: 100ms
 #  rc.lock-timeout: "0s"
+#  rc.queue: fifo
 #  rc.victim: youngest
 #  si.conflict: first-updater
 #  si.detect: immediate
 #  si.detect-after: 100ms
 #  si.detect-interval: 100ms
 #  si.lock-timeout: "0s"
+#  si.queue: fifo
 #  si.victim: youngest
 #  silo.node-keys: 16
 #  slog.epoch: 5ms
@@ -129,6 +137,7 @@ param:
 #  ssi.detect-after: 100ms
 #  ssi.detect-interval: 100ms
 #  ssi.lock-timeout: "0s"
+#  ssi.queue: fifo
 #  ssi.victim: youngest
 #  tidb.async-commit: "true"
 #  tidb.async-commit-keys: 256
@@ -179,13 +188,16 @@ workload-param:
 #per-client: 0 # requests per client, with all clients starting together; 0 = unlimited
 #dedicated-clients: false # divide the clients among the transaction classes by weight, instead of the requests; each class gets at least one client
 #mpl: 0 # multiprogramming level, or admission limit: maximum concurrent requests; with --mpl-keep, the connection pool size; 0 = unlimited
+#admission-order: fifo # admission policy, which chooses among the requests that wait for --mpl or for a client of an open loop: fifo, lifo or priority
 
 # Retry
 #retry: exponential # retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to --backoff-max)
 #backoff: 1ms # delay before the first retry, before --jitter shortens it
 #backoff-max: 100ms # maximum delay before a retry
+#backoff-factor: 2 # each retry delay is this multiple of the previous one
 #jitter: 0.5 # each retry delay is shortened at random by up to this fraction
 #max-attempts: 0 # maximum attempts per request; 0 = unlimited
+#attempt-timeout: "0s" # age at which an attempt is aborted and retried, unless it is committing; the nodes still do the work that it has queued; 0 = unlimited
 #deadline: none # age at which a request is abandoned, such as 200ms, or long=1s,others=100ms by class; such runs are ranked by goodput
 #fresh-keys: false # retry with a new transaction of the same class, on newly drawn keys
 #timer-slack: "0s" # how late a client wakes up when it sleeps before a retry; Linux's default is 50us
