@@ -36,7 +36,7 @@ func (p paramProbe) otherContexts(all []paramProbe) []string {
 }
 
 // TestNoSettingIsIgnoredSilentlyOrRefusedWrongly checks the conditions that parameters declare. Wherever a note says that a
-// value has no effect, the run must be the same without it, and a sweep must be refused.
+// value has no effect, the run must be the same without it, and a sweep must keep both runs.
 func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
 	all, cache := paramProbes(), resultCache{}
 	for _, p := range slices.DeleteFunc(slices.Clone(all), func(p paramProbe) bool { return !param.IsConditional(&p.Param) }) {
@@ -51,8 +51,9 @@ func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
 				if p.Default == "" { // there is no second value at hand
 					continue
 				}
-				if _, _, err := p.expand(context + " " + p.assign(p.Name, p.Default+","+p.to)); err == nil {
-					t.Errorf("a sweep is accepted with %q, although its runs cannot differ", context)
+				runs, notes, err := p.expand(context + " " + p.assign(p.Name, p.Default+","+p.to))
+				if len(runs) != 2 || !p.isNamedIn(notes) {
+					t.Errorf("a sweep with %q has %d runs and the notes %q (%v): want 2 runs and a note", context, len(runs), notes, err)
 				}
 			}
 			if idle == 0 && p.Needs != nil { // a workload may itself refuse a value whose Requires is not met

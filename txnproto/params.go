@@ -29,8 +29,8 @@ import (
 //	MinOpen     bool            the bound Min of a ParamFloat is itself not allowed
 //	MaxOpen     bool            likewise for Max
 //	Dist        bool            the ParamString is a distribution of durations, and can be swept
-//	Requires    ParamCondition  the parameter has an effect only if this holds; otherwise a sweep of it
-//	                            is refused, and tune does not vary it; the zero value always holds
+//	Requires    ParamCondition  the parameter has an effect only if this holds; otherwise a value gets
+//	                            a note, and tune does not vary it; the zero value always holds
 //	Needs       []*ParamNeed    further conditions for an effect, such as those on the run's settings
 //	Deprecated  string          if not empty, the parameter is deprecated and tune leaves it out;
 //	                            it says what to use instead, such as "use --commit"
@@ -58,7 +58,7 @@ type Param = param.Param
 type ParamCondition = param.Condition
 
 // ParamNeed is a condition without which a parameter has no effect. It must hold whenever the parameter
-// could matter, because a sweep that cannot meet it is refused. Its fields are:
+// could matter, because a note otherwise says that it does not. Its fields are:
 //
 //	On    string                    the other parameter, or the setting, that decides it
 //	Want  string                    describes the condition, such as "a network of several zones"

@@ -113,8 +113,18 @@ func checkDeadlines(r *Run, w txnproto.Workload) error {
 	return deadlineTooShort(r, least)
 }
 
+// warnOfShortDeadlines adds a note on the first run that fails checkDeadlineFloor. Releases have accepted such runs, and one
+// that piles up too many events ends as livelocked.
+func (n *notes) warnOfShortDeadlines(runs []Run) {
+	for i := range runs {
+		if err := checkDeadlineFloor(&runs[i]); err != nil {
+			n.addf("%v", err)
+			return
+		}
+	}
+}
+
 // checkDeadlineFloor is like checkDeadlines for nodes that could discard any number of requests, which the simulator cannot.
-// It is not a part of Run.Validate, so that the stored runs of releases without this check still repeat.
 func checkDeadlineFloor(r *Run) error {
 	if r.Deadline == "" || r.Rate > 0 {
 		return nil

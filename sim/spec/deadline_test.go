@@ -82,14 +82,14 @@ func TestShortestDeadlineWhateverTheCosts(t *testing.T) {
 		"cpus: 0, deadline: 10us":                "",
 		"cpu-message: 0s, deadline: 9us":         "10µs",
 		"cpus: 0, deadline: 1ns, think: 4us":     "6µs",
-		"deadline: 1ns, think: [1ms, 0s]":        "30µs",
-		"deadline: 20us, cpus: [0, 4]":           "30µs",
+		"deadline: 1ns, think: [1ms, 0s]":        "refused: 30µs",
+		"deadline: 20us, cpus: [0, 4]":           "refused: 30µs",
 		"deadline: 39us, network: 100ms":         "40µs",
-		"version: 0.9.0, cpus: 0, deadline: 5us": "",
+		"version: 0.9.0, cpus: 0, deadline: 5us": "10µs",
 		"deadline: 1ns, rate: 100":               "",
 		free + "deadline: 999ns":                 "1µs",
 		free + "deadline: 1us":                   "",
-		free + "attempt-timeout: 1ns":            "1µs",
+		free + "attempt-timeout: 1ns":            "refused: 1µs",
 		classes:                                  "",
 		classes + ", dedicated-clients: true":    "10µs",
 	} {
@@ -98,8 +98,13 @@ func TestShortestDeadlineWhateverTheCosts(t *testing.T) {
 		if err == nil {
 			_, err = s.Expand()
 		}
-		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), "at least "+want) {
-			t.Errorf("%s: got %v, want a minimum of %q", settings, err, want)
+		got := strings.Join(s.Notes(), "\n")
+		if err != nil {
+			got = err.Error()
+		}
+		least, refused := strings.CutPrefix(want, "refused: ")
+		if (err != nil) != refused || strings.Contains(got, "at least "+least) != (want != "") {
+			t.Errorf("%s: got %q and the error %v, want a minimum of %q", settings, got, err, want)
 		}
 	}
 }

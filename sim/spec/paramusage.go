@@ -12,8 +12,8 @@ import (
 	"interleave/workloads"
 )
 
-// This file applies the rules of usage to the parameters that a run has, but that cannot affect it. They differ from
-// those for settings in one way: a single value has always been accepted, so it stays in its runs, and gets a note.
+// This file finds the parameters that a run has, but that cannot affect it. Unlike such a setting, a parameter has always
+// been accepted, so it stays in its runs, and gets a note.
 
 // A paramOwner is the workload of a run, its protocol or one of its policies.
 type paramOwner struct {
@@ -78,30 +78,30 @@ func (a assignments) paramUses(r *Run) (all []paramUse) {
 	return all
 }
 
-// cause returns what keeps the parameter from having an effect, such as "detect=immediate", and the keys in a that may have set it.
-func (u *paramUse) cause(a assignments) (text string, keys []string) {
+// cause returns what keeps the parameter from having an effect, such as "detect=immediate".
+func (u *paramUse) cause() string {
 	r := u.owner.run
 	switch on := u.unmet.On; {
 	case on == "":
-		return "this workload", []string{"workload", "mix", "classes"}
+		return "this workload"
 	case on == "classes":
-		return "these classes", []string{on}
+		return "these classes"
 	case hasParam(u.owner.declared, on):
-		return on + "=" + u.owner.context().Value(on), []string{u.owner.keyIn(a, on)}
+		return on + "=" + u.owner.context().Value(on)
 	default:
-		return names.Shown(on) + " " + cmp.Or(r.Get(on), "none"), []string{on}
+		return names.Shown(on) + " " + cmp.Or(r.Get(on), "none")
 	}
 }
 
-// givesConditionalParam reports whether one of the selected keys may be that of a parameter with conditions. It
+// givesConditionalParam reports whether one of the keys may be that of a parameter with conditions. It
 // spares most sweeps the cost of paramUses.
-func (a assignments) givesConditionalParam(among func(key string) bool) bool {
+func (a assignments) givesConditionalParam() bool {
 	return slices.ContainsFunc(sortedKeys(a), func(key string) bool {
 		isConditional := func(w workloads.Info) bool {
 			d := param.Find(w.Params, key)
 			return d != nil && param.IsConditional(d)
 		}
-		return among(key) && (strings.Contains(key, ".") || shorthands[key] && slices.ContainsFunc(workloads.Workloads(), isConditional))
+		return strings.Contains(key, ".") || shorthands[key] && slices.ContainsFunc(workloads.Workloads(), isConditional)
 	})
 }
 
@@ -110,32 +110,38 @@ func (a assignments) sweeps(key string) bool {
 	return len(a[key].values) > 1 && !slices.ContainsFunc(a[togetherName].values, func(name string) bool { return assignmentKey(name) == key })
 }
 
-// refusesIdleSweeps reports whether a swept parameter is treated as a setting is. Earlier releases repeated a run for each
-// value, and their stored runs must stay those of their specs.
-func (a assignments) refusesIdleSweeps() bool { return !a.predates("0.10.0") }
-
-// dropIdleParams removes the parameters that cannot affect a run if one of them is swept, and reports whether it has. It
-// removes the others with it, because they may be valid only together, as a minimum and a maximum are.
-func (a assignments) dropIdleParams(r *Run) bool {
-	idle := slices.DeleteFunc(a.paramUses(r), func(u paramUse) bool { return u.unmet == nil })
-	if !slices.ContainsFunc(idle, func(u paramUse) bool { return a.sweeps(u.key) }) {
-		return false
+// mergeIdleRuns returns the runs that 0.10.0 made of a sweep, which its stored experiments and links must keep. That release
+// removed all idle parameters from a run if one of them was swept, and kept one of the runs that were then equal.
+func (s *Spec) mergeIdleRuns(runs []Run) (merged []Run) {
+	wasRefused := slices.ContainsFunc(usage{s.given, runs}.idleParams(), func(p *idleParam) bool { return p.everywhere && s.given.sweeps(p.key) })
+	if wasRefused || s.given.has(rowsName) || !s.given.givesConditionalParam() {
+		return runs
 	}
-	for _, u := range idle {
-		// Two parameters may disable each other. The second matters again once the first has its default.
-		if param.Unmet(u.Param, u.owner.context()) != nil {
-			delete(u.owner.values, u.owner.prefix+u.Name)
+	seen := map[string]bool{}
+	for i := range runs {
+		r := new(runs[i].Clone())
+		idle := slices.DeleteFunc(s.givenFor(r).paramUses(r), func(u paramUse) bool { return u.unmet == nil })
+		if slices.ContainsFunc(idle, func(u paramUse) bool { return s.given.sweeps(u.key) }) {
+			for _, u := range idle {
+				// Two parameters may disable each other. The second matters again once the first has its default.
+				if param.Unmet(u.Param, u.owner.context()) != nil {
+					delete(u.owner.values, u.owner.prefix+u.Name)
+				}
+			}
+			_ = fieldTable.completeParams(r) // it fails only for an unknown protocol
+		}
+		if command := r.Command(); !seen[command] {
+			seen[command] = true
+			merged = append(merged, *r)
 		}
 	}
-	_ = fieldTable.completeParams(r) // it fails only for an unknown protocol
-	return true
+	return merged
 }
 
 // idleParam is a given parameter that cannot affect some of the runs that have it.
 type idleParam struct {
 	key        string
 	causes     []string // see paramUse.cause
-	causeKeys  []string // those of the first cause
 	want       string
 	everywhere bool // it affects no run
 }
@@ -143,7 +149,7 @@ type idleParam struct {
 // idleParams returns the given parameters that cannot affect some runs. It leaves out a single value that is the default,
 // or that was converted from another program's file.
 func (u usage) idleParams() (all []*idleParam) {
-	if !u.given.givesConditionalParam(u.given.has) {
+	if !u.given.givesConditionalParam() {
 		return nil
 	}
 	used := map[string]bool{}
@@ -155,10 +161,10 @@ func (u usage) idleParams() (all []*idleParam) {
 			if use.unmet == nil || unremarkable {
 				continue
 			}
-			cause, causeKeys := use.cause(u.given)
+			cause := use.cause()
 			at := slices.IndexFunc(all, func(p *idleParam) bool { return p.key == use.key })
 			if at < 0 {
-				at, all = len(all), append(all, &idleParam{key: use.key, causeKeys: causeKeys, want: use.unmet.Want})
+				at, all = len(all), append(all, &idleParam{key: use.key, want: use.unmet.Want})
 			}
 			if !slices.Contains(all[at].causes, cause) {
 				all[at].causes = append(all[at].causes, cause)
@@ -169,25 +175,6 @@ func (u usage) idleParams() (all []*idleParam) {
 		p.everywhere = !used[p.key]
 	}
 	return all
-}
-
-// checkSweptParams rejects a sweep of a parameter whose runs cannot differ.
-func (u usage) checkSweptParams() error {
-	if !u.given.refusesIdleSweeps() || !u.given.givesConditionalParam(u.given.sweeps) {
-		return nil
-	}
-	for _, p := range u.idleParams() {
-		if p.everywhere && u.given.sweeps(p.key) {
-			what := u.given.brief(p.key)
-			if _, name, isParam := strings.Cut(p.key, "."); isParam {
-				what = name + "=" + what
-			}
-			// The parameter does not override its cause, because that would change the runs of a command that used to work.
-			err := errorInKey(p.key, "%s has no effect with %s: want %s", what, units.Values(p.causes), p.want)
-			return &conflict{error: err, overridable: []string{p.key}, overriders: p.causeKeys, unused: true}
-		}
-	}
-	return nil
 }
 
 // paramNotes returns a note for each parameter that affects no run, and for each swept one that affects only some.

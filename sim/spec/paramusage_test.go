@@ -9,22 +9,26 @@ func TestParametersWithoutEffect(t *testing.T) {
 	const after = "param: {2pl.detect-after: [10ms, 1s]"
 	for _, c := range []struct {
 		file, flag string
-		runs       int    // 0 if it is refused
-		want       string // the error, or all notes
+		runs       int
+		want       string // all notes
 	}{
-		{after + "}", "", 0, "param: 2pl.detect-after=10ms,1s has no effect with detect=immediate: want detect=wait"},
+		{after + "}", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
 		{after + ", detect: wait}", "", 2, ""},
-		{after + ", detect: [immediate, wait]}", "", 3, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
-		{after + ", detect: wait}", "detect=probe", 1, "ignoring param 2pl.detect-after=10ms,1s from the spec file: it conflicts with param detect=probe"},
+		{after + ", detect: [immediate, wait]}", "", 4, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
+		{after + ", detect: wait}", "detect=probe", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=probe; it needs detect=wait"},
+		{after + ", detect: [immediate, wait]}\nversion: 0.10.0", "", 3, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
+		{after + ", detect: wait}\nmix: [a, c]\nversion: 0.10.0", "", 3, "param 2pl.detect-after=10ms,1s has no effect with this workload"},
+		{after + "}\nversion: 0.10.0", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
 		{after + "}\nversion: 0.9.0", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
 		{"", "detect-interval=1s", 1, "param detect-interval=1s has no effect with detect=immediate; it needs detect=interval"},
 		{"", "detect-interval=100ms", 1, ""},
 		{"rows: [Late = 2pl detect-after=1s]\nversion: 0.10.0", "", 1, "in the row Late, param 2pl.detect-after=1s has no effect with detect=immediate; it needs detect=wait"},
-		{"", "savepoint-locks=release,keep", 0, "param: savepoint-locks=release,keep has no effect with this workload: want a workload with savepoints, such as ycsb with undo"},
-		{"workload-param: {scan-length-max: [5, 50]}", "", 0, "workload-param: scan-length-max=5,50 has no effect with this workload: want a mix with scans"},
-		{"workload-param: {scan-length-min: 200, scan-length-max: [300, 400]}\nscan: [0, 0.5]", "", 3, "workload-param scan-length-max=300,400 has no effect with this workload"},
-		{"ops: [2, 4]\nclasses: a:1:ops=1;b:1:ops=8", "", 0, "ops: 2,4 has no effect with these classes: want a class that does not set ops"},
+		{"", "savepoint-locks=release,keep", 2, "param savepoint-locks=release,keep has no effect with this workload; it needs a workload with savepoints, such as ycsb with undo"},
+		{"workload-param: {scan-length-max: [5, 50]}", "", 2, "workload-param scan-length-max=5,50 has no effect with this workload; it needs a mix with scans"},
+		{"workload-param: {scan-length-min: 200, scan-length-max: [300, 400]}\nscan: [0, 0.5]", "", 4, "workload-param scan-length-max=300,400 has no effect with this workload"},
+		{"ops: [2, 4]\nclasses: a:1:ops=1;b:1:ops=8", "", 2, "ops 2,4 has no effect with these classes; it needs a class that does not set ops"},
 		{"workload-param: {txn-shards: [1, 2]}\nshards: [1, 2]\ntogether: [shards, txn-shards]", "", 2, ""},
+		{"workload-param: {writes: [in-turn, atomic], rmw-think: [1ms, 2ms]}", "", 3, "workload-param rmw-think=1ms,2ms has no effect with writes=atomic"},
 		{"mix: c", "victim=oldest", 1, "param victim=oldest has no effect with this workload; it needs a workload that writes"},
 		{"ops: [2, 4]\nclasses: a:1:read=1;b:1:ops=8", "", 2, ""},
 	} {
@@ -49,7 +53,7 @@ func TestParametersWithoutEffect(t *testing.T) {
 
 func TestParametersThatDisableEachOtherAreNotBothDropped(t *testing.T) {
 	s := New()
-	if err := s.Load("file", []byte("protocol: polaris\ndistribution: uniform\nparam: {raise-every: [0, 1], max-priority: [0, 5]}")); err != nil {
+	if err := s.Load("file", []byte("version: 0.10.0\nprotocol: polaris\ndistribution: uniform\nparam: {raise-every: [0, 1], max-priority: [0, 5]}")); err != nil {
 		t.Fatal(err)
 	}
 	runs, err := s.Expand()

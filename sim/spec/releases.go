@@ -35,6 +35,7 @@ type release struct {
 	ignoresForcedPages   bool // page-writes=commit was accepted, and ignored, where it cannot take effect
 	prefersZoneWeights   bool // in client-zones, dc:2 was a weight even if the network had a zone dc-2
 	fixedTuningWindows   bool // tune screened with the minimum window, and gave every later run 2.5 times that
+	mergesIdleRuns       bool // a sweep had one run for all values of a parameter without effect
 }
 
 // hasDimensions reports whether the spec's release treats everything that is swept alike. Before 0.7, a named row only selected
@@ -180,7 +181,8 @@ var releases = []release{{
 	defaults:  []formerDefault{{"postgres.wakeup-time", "0s", nil}},
 	figures:   figuresWithoutMap,
 }, {
-	version: "0.10.0",
+	version:        "0.10.0",
+	mergesIdleRuns: true,
 }, {
 	version: "0.11.0",
 }}

@@ -135,6 +135,7 @@ func (s *Spec) Expand() ([]Run, error) {
 	}
 	s.notes.warnOfMixE(runs)
 	s.notes.warnOfClassSkew(runs)
+	s.notes.warnOfShortDeadlines(runs)
 	s.notes.warnOfClassSweep(s.given["classes"].values)
 	s.notes.add(upgraderOf(s.given).notes(runs)...)
 	s.notes.add(usage{s.given, runs}.notes()...)
@@ -173,13 +174,15 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i := range runs {
-		if err := validateRun(&runs[i], &s.workloads); err != nil {
-			return nil, err
-		}
-		if err := checkDeadlineFloor(&runs[i]); err != nil && !s.given.predates("0.10.0") {
-			return nil, err
-		}
+	idle := usage{s.given, runs}.paramNotes() // Merging would hide the causes.
+	err = s.validate(runs)
+	// A workload may refuse a value that it cannot use. Such a sweep is valid only as 0.10.0 expanded it.
+	if err != nil || upgraderOf(s.given).release.mergesIdleRuns {
+		runs = s.mergeIdleRuns(runs)
+		err = s.validate(runs)
+	}
+	if err != nil {
+		return nil, err
 	}
 	for _, m := range sweep.notes.messages {
 		s.notes.addf("%v", m)
@@ -188,7 +191,17 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	if named != nil {
 		s.notes.add(named.notesOn(runs)...)
 	}
+	s.notes.add(idle...)
 	return runs, nil
+}
+
+func (s *Spec) validate(runs []Run) error {
+	for i := range runs {
+		if err := validateRun(&runs[i], &s.workloads); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Notes returns warnings about the settings, such as those that have no effect or were overridden.

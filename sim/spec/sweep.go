@@ -34,8 +34,6 @@ type sweep struct {
 	// seen holds the commands of the runs, to drop duplicates. It is nil unless the sweep can have
 	// values that make no difference to some protocols.
 	seen map[string]bool
-	// dropsIdle says that a run must not keep a swept parameter that cannot affect it.
-	dropsIdle bool
 }
 
 // newSweep returns the sweep of the given settings. A limit of 0 means maxRuns.
@@ -69,8 +67,6 @@ func (w *sweep) expand() ([]Run, error) {
 func (w *sweep) crossRoots() error {
 	w.path = make([]int, 1+len(w.fields))
 	roots := w.roots()
-	// A named row may select its runs by such a parameter.
-	w.dropsIdle = w.given.refusesIdleSweeps() && w.given.givesConditionalParam(w.given.sweeps) && !w.given.has(rowsName)
 	if len(roots) > 1 || w.variesByProtocol() || w.defaults.upgrade.release.ignoresForcedPages {
 		w.seen = map[string]bool{}
 	}
@@ -191,10 +187,6 @@ func (w *sweep) cross(base *Run, depth int) error {
 		queueNote := w.defaults.dropForeignQueue(base)
 		if err := w.defaults.complete(base); err != nil {
 			return err
-		}
-		dropped := w.dropsIdle && w.given.dropIdleParams(base)
-		if dropped && w.seen == nil {
-			w.seen = map[string]bool{}
 		}
 		for _, note := range []string{queueNote, w.defaults.resolveClientZones(base), w.defaults.upgrade.dropIgnored(base)} {
 			if note != "" {

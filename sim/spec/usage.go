@@ -32,7 +32,7 @@ func (u usage) check() error {
 			return err
 		}
 	}
-	return cmp.Or(u.checkSweptParams(), u.checkExtend())
+	return u.checkExtend()
 }
 
 // unused returns an error for each setting or parameter that no run uses.
@@ -256,7 +256,7 @@ func (u usage) notes() (texts []string) {
 			texts = append(texts, fmt.Sprintf("%s has no effect with protocol %s", u.given.describe(f.Name), strings.Join(without, ", ")))
 		}
 	}
-	return append(texts, u.paramNotes()...)
+	return texts
 }
 
 // sweepNotes returns a note for each swept setting, other than the protocol, under some of whose values f has no effect.

@@ -249,12 +249,12 @@ func FuzzSpec(f *testing.F) {
 // An error explains how an ambiguous parameter was parsed only if that parameter is among its causes.
 func TestErrorsExplainAmbiguousParameters(t *testing.T) {
 	for settings, want := range map[string]bool{
-		"protocol=2pl param=granularity=auto param=escalate-after=2,500 duration=50ms": false,
-		"protocol=aria,2pl param=escalate-after=2,500 clients=1..20":                   true, // too many runs
-		"distribution=hotspot workload-param=hot-data=0,2":                             true, // the distribution's bounds
-		"workload-param=delete=1,5":                                                    true, // parsed by the workload
-		"workload-param=scan-length-min=1,500":                                         true, // a conflict with scan-length-max
-		"workload-param=scan-length-min=1,500 workload-param=nonexistent=1":            false,
+		"protocol=2pl param=escalate-after=2,500 duration=50ms":             false,
+		"protocol=aria,2pl param=escalate-after=2,500 clients=1..20":        true, // too many runs
+		"distribution=hotspot workload-param=hot-data=0,2":                  true, // the distribution's bounds
+		"workload-param=delete=1,5":                                         true, // parsed by the workload
+		"workload-param=scan-length-min=1,500":                              true, // a conflict with scan-length-max
+		"workload-param=scan-length-min=1,500 workload-param=nonexistent=1": false,
 	} { // order: each is checked alone
 		s := New()
 		s.MaxRuns = 50

@@ -7,12 +7,12 @@ import (
 )
 
 // A Need is a condition without which a parameter has no effect. It is for what Param.Requires cannot express. Like that
-// field, it must hold whenever the parameter could matter, because a sweep that cannot meet it is refused. The comment of
+// field, it must hold whenever the parameter could matter, because a note otherwise says that it does not. The comment of
 // txnproto.ParamNeed repeats the fields for go doc.
 type Need struct {
 	// On names what decides it: another parameter of the same owner, or a setting. If it is "", the workload's mix does.
 	On   string
-	Want string // completes "want ..." in an error
+	Want string // completes "it needs ..." in a note
 	Met  func(*Context) bool
 }
 

@@ -156,18 +156,18 @@ func TestEveryDroppedRunIsNamed(t *testing.T) {
 }
 
 func TestSpecThatOnlyThisVersionRefusesKeepsItsBaseline(t *testing.T) {
-	const idleSweep = smallSpec + "protocol: 2pl\nparam: {detect-after: [10ms, 1s]}\n"
+	const forcedPages = smallSpec + "protocol: foundationdb\nclients: [2, 3]\npage-io: 1ms\npage-writes: commit\n"
 	f := newFixture(t)
-	f.spec = idleSweep
-	if _, err := f.run(t.Context()); err == nil || !strings.Contains(err.Error(), "has no effect") {
+	f.spec = forcedPages
+	if _, err := f.run(t.Context()); err == nil || !strings.Contains(err.Error(), "cannot be used") {
 		t.Errorf("a new job: got %v, want a refusal", err)
 	}
-	f.spec = "version: 0.9.0\n" + idleSweep
+	f.spec = "version: 0.4.0\n" + forcedPages
 	f.expect(nil)
 	for name, text := range f.recorded() {
-		writeFile(t, filepath.Join(f.dir, name), strings.ReplaceAll(text, `"`+sim.Version+`"`, `"0.9.0"`))
+		writeFile(t, filepath.Join(f.dir, name), strings.ReplaceAll(text, `"`+sim.Version+`"`, `"0.4.0"`))
 	}
-	f.spec = idleSweep
+	f.spec = forcedPages
 	for range 2 { // The first night replaces the baseline.
 		f.expect(nil, "2 runs, identical to the baseline")
 	}
