@@ -41,6 +41,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/protofile"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -236,7 +237,7 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 	for _, shards := range []int{1, 3} {
 		on := fmt.Sprintf(", %d shards", shards)
 		for i, m := range mixes {
-			if m.needsSQL && !scans(p) {
+			if m.needsSQL && !protofile.Scans(p.Name) {
 				continue
 			}
 			add(propertyRandom, m.name+on, func() error { return mixedSeeds(p, level, shards, i, 0) })
@@ -248,7 +249,7 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 		add(propertyConflicts, "no contention"+on, func() error { return undisturbed(p, shards) })
 		add(propertyAlone, "read your writes"+on, func() error { return ownWrites(p, shards) })
 	}
-	if !p.Sequenced && recovers(p) { // A sequenced transaction is never in doubt.
+	if !p.Sequenced && protofile.Recovers(p.Name) { // A sequenced transaction is never in doubt.
 		add(propertyRecovery, "in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
 	}
 	add(propertyRandom, "reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
@@ -257,7 +258,7 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 	add(propertyRandom, "long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
 	for _, shards := range []int{1, 2} {
 		for _, a := range Anomalies() {
-			if a.Kind == history.G2 && !scans(p) {
+			if a.Kind == history.G2 && !protofile.Scans(p.Name) {
 				continue
 			}
 			add(a.property(), fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {
@@ -332,7 +333,7 @@ func runMix(p *txnproto.Protocol, shards, mix int, seed rng.Seed, skew time.Dura
 			Protocol: p, Shards: shards, Keys: keys, Present: present(), Seed: seed, Early: seed%2 == 1, Skew: skew,
 			DeclareReadOnly: seed%4 >= 2,
 		},
-		Clients: m.clients, Requests: 8, LeaderChanges: int(seed) * b2i(recovers(p)), MaxAttempts: 500,
+		Clients: m.clients, Requests: 8, LeaderChanges: int(seed) * b2i(protofile.Recovers(p.Name)), MaxAttempts: 500,
 		Programs: func(client, _ int) []txnproto.Op { return supported(p, m.program(programs, client)) },
 	})
 }
@@ -461,7 +462,7 @@ func undisturbed(p *txnproto.Protocol, shards int) error {
 		c.Present = append(c.Present, k)
 	}
 	alone := c
-	if alone.Clients = 1; scans(p) {
+	if alone.Clients = 1; protofile.Scans(p.Name) {
 		alone.Programs, alone.Ops = nil, 5
 	}
 	for _, c := range []mockhost.WorldConfig{c, alone} {

@@ -96,20 +96,9 @@ func firstFailure(checks []check) *property.Failure {
 	return nil
 }
 
-// scans and recovers report whether p has the methods that are optional in a file.
-func scans(p *txnproto.Protocol) bool {
-	file := protofile.Named(p.Name)
-	return file == nil || file.Scans
-}
-
-func recovers(p *txnproto.Protocol) bool {
-	file := protofile.Named(p.Name)
-	return file == nil || file.Recovers
-}
-
 // supported returns a program for p. If p cannot scan, it reads the first key of each range instead.
 func supported(p *txnproto.Protocol, program ops) ops {
-	if scans(p) {
+	if protofile.Scans(p.Name) {
 		return program
 	}
 	program = slices.Clone(program)
@@ -125,7 +114,7 @@ func supported(p *txnproto.Protocol, program ops) ops {
 func repeats(p *txnproto.Protocol) error {
 	for mix := range mixes {
 		for seed := range rng.Seed(2) {
-			if mixes[mix].needsSQL && !scans(p) {
+			if mixes[mix].needsSQL && !protofile.Scans(p.Name) {
 				continue
 			}
 			first, _ := runMix(p, 2, mix, seed, 0)

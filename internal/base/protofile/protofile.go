@@ -16,6 +16,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"unicode"
 )
 
@@ -32,13 +33,38 @@ type File struct {
 	Name string
 	Path string // as the user gave it
 	Hash string // the SHA-256 of its code, in hexadecimal
-	// Sources has the text of its code by relative path, with slashes. For a compiled program, it has
+	// Sources has the text of its code and data by relative path, with slashes. For a compiled program, it has
 	// only the source that is beside it and up to date, if any.
 	Sources map[string]string
 	// Scans and Recovers say which of the optional methods it has.
 	Scans, Recovers bool
 	// Inherited lets another process register the protocol without executing it.
 	Inherited string
+
+	unhashed atomic.Pointer[string]
+}
+
+// MarkUnhashed records that the protocol has read a file that Hash does not cover.
+func (f *File) MarkUnhashed(file string) { f.unhashed.CompareAndSwap(nil, &file) }
+
+// Unhashed returns the name of the first such file that a protocol has read in this process, or "".
+func Unhashed(protocol string) string {
+	if f := Named(protocol); f != nil && f.unhashed.Load() != nil {
+		return base(*f.unhashed.Load())
+	}
+	return ""
+}
+
+// Scans reports whether a protocol has the method scan, which is optional only in a file.
+func Scans(protocol string) bool {
+	f := Named(protocol)
+	return f == nil || f.Scans
+}
+
+// Recovers is like Scans for the method recover.
+func Recovers(protocol string) bool {
+	f := Named(protocol)
+	return f == nil || f.Recovers
 }
 
 var loaded []*File // in order of name

@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/engine/execmode"
@@ -81,7 +82,7 @@ func (s Space) Case(n int) (c Case, err error) {
 		}
 		s.Kinds = slices.DeleteFunc(slices.Clone(s.Kinds), func(k *fault.Kind) bool { return k == fault.Surge })
 	}
-	if !recovers(protocol.Name) {
+	if !protofile.Recovers(protocol.Name) {
 		s.Kinds = nil
 	}
 	every := faultFreeEvery

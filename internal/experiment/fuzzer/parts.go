@@ -23,7 +23,7 @@ func (s Space) Compatible() (_ Space, notes []string, err error) {
 	failures := slices.ContainsFunc(s.Kinds, func(k *fault.Kind) bool { return k != fault.Surge })
 	for _, name := range s.Protocols {
 		switch {
-		case !failures || recovers(name):
+		case !failures || protofile.Recovers(name):
 		case !s.FaultFree:
 			return s, nil, fmt.Errorf("fault-kinds: %s has no method recover, which a new leader needs: want none", name)
 		default:
@@ -38,12 +38,6 @@ func (s Space) Compatible() (_ Space, notes []string, err error) {
 		return !slices.ContainsFunc(runs, func(r spec.Run) bool { return strings.EqualFold(r.Protocol, name) })
 	})
 	return s, append(notes, skipped...), err
-}
-
-// recovers reports whether a protocol can run under failures.
-func recovers(protocol string) bool {
-	file := protofile.Named(protocol)
-	return file == nil || file.Recovers
 }
 
 // combinations returns a run for each protocol and each combination of Parts that it accepts.
