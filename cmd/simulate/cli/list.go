@@ -60,6 +60,7 @@ func listingNames() []string {
 type listCommand struct {
 	env   *environment
 	write func(io.Writer) // writes what the arguments select
+	kind  listing         // set in place of write for a protocol in a file
 }
 
 func newListCommand(env *environment) *cobra.Command {
@@ -84,7 +85,7 @@ func (cmd *listCommand) run(_ *cobra.Command, args []string) error {
 		if err := loadProtocols(cmd.env, args[1:], os.Stderr); err != nil {
 			return err
 		}
-		if err := cmd.selectItem(listings[0], protofile.Find(args[1]).Name); err != nil {
+		if err := cmd.selectItem(cmd.kind, protofile.Find(args[1]).Name); err != nil {
 			return err
 		}
 	}
@@ -113,6 +114,7 @@ func (cmd *listCommand) parseArgs(_ *cobra.Command, args []string) error {
 		cmd.write = func(w io.Writer) { writeItems(w, l.items()) }
 		return nil
 	case l.name == "protocols" && isProtocolFile(args[1]):
+		cmd.kind = l
 		return nil
 	case l.name == "metrics":
 		return cmd.selectMetric(args[1])

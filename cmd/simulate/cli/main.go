@@ -85,6 +85,7 @@ func describeError(err error) (message string, code int) {
 	var syntax *schedule.SyntaxError
 	var refusals *sql.Refusals
 	var intent *intentError
+	isUserBug := errors.As(causeOf(err), new(*userbug.Error))
 	switch {
 	case errors.As(err, &intent): // The message ends with commands, each on its own line.
 		message, code = describeError(intent.cause)
@@ -93,16 +94,14 @@ func describeError(err error) (message string, code int) {
 		return "schedule: " + syntax.Error(), exitBadInput
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &refusals): // The message is a list.
 		return refusals.Error(), exitBadInput
-	case errors.As(err, &badInput) && errors.As(badInput.Cause(), new(*calibrate.ColumnsError)): // Likewise.
-		return input.PrintableLines(err.Error()), exitBadInput
-	case errors.As(err, &badInput) && errors.As(badInput.Cause(), new(*userbug.Error)): // It may quote a compiler.
+	case errors.As(err, &badInput) && (isUserBug || errors.As(badInput.Cause(), new(*calibrate.ColumnsError))): // These have several lines too.
 		return input.PrintableLines(err.Error()), exitBadInput
 	case errors.As(err, &badInput):
 		return oneLine(err.Error()), exitBadInput
 	case errors.As(err, &interrupted):
 		return interrupted.Error(), exitInterrupt
 	default:
-		return err.Error(), exitFailed
+		return input.PrintableLines(err.Error()), exitFailed
 	}
 }
 

@@ -13,10 +13,13 @@ import (
 )
 
 // newCommand implements simulate new.
-type newCommand struct{ env *environment }
+type newCommand struct {
+	env     *environment
+	starter *external.Starter // set when the argument is checked
+}
 
 func newNewCommand(env *environment) *cobra.Command {
-	cmd := &newCommand{env}
+	cmd := &newCommand{env: env}
 	return &cobra.Command{
 		Use:   "new FILE",
 		Short: "Start a protocol of your own in Python, Java or C++",
@@ -25,11 +28,11 @@ strict two-phase locking with wait-die. The extension of FILE selects the
 language: .py, .java or .cpp. The library, which documents every method, is
 written beside it. No file is overwritten.`,
 		Example: "  simulate new my2pl.py\n  simulate new My2pl.java\n  simulate new my2pl.cpp",
-		Args: func(_ *cobra.Command, args []string) error {
+		Args: func(_ *cobra.Command, args []string) (err error) {
 			if len(args) != 1 {
 				return badf("file: found %s: want one name that ends in .py, .java or .cpp, such as my2pl.py", plural(len(args), "argument"))
 			}
-			if _, err := external.NewStarter(args[0]); err != nil {
+			if cmd.starter, err = external.NewStarter(args[0]); err != nil {
 				return badf("file: %w", err)
 			}
 			return nil
@@ -39,11 +42,7 @@ written beside it. No file is overwritten.`,
 }
 
 func (cmd *newCommand) run(_ *cobra.Command, args []string) error {
-	path := args[0]
-	s, err := external.NewStarter(path)
-	if err != nil {
-		return badf("file: %w", err)
-	}
+	path, s := args[0], cmd.starter
 	if _, err := os.Lstat(path); err == nil {
 		return badf("file: %s exists already: want a new name", path)
 	}

@@ -80,6 +80,9 @@ func (cmd *serveCommand) checkProtocolFiles(c *cobra.Command) error {
 		if _, err := spec.ProtocolNamed(name); err != nil {
 			return bad(err)
 		}
+		if protofile.Find(name) == nil {
+			cmd.env.note("--protocol " + name + " has no effect: the flag only adds files, and the web UI has this protocol already")
+		}
 	}
 	switch files := protofile.Loaded(); {
 	case len(files) == 0:

@@ -47,7 +47,7 @@ const helpWidth = 80
 
 // describe writes a term in the given format, followed by its description with a hanging indent.
 func describe(w io.Writer, format, term, text string) {
-	for _, line := range layout.Hang(fmt.Sprintf(format, term), text, helpWidth) {
+	for _, line := range layout.Hang(fmt.Sprintf(format, term), input.PrintableLines(text), helpWidth) {
 		fmt.Fprintln(w, line)
 	}
 }
