@@ -196,7 +196,9 @@ type Result struct {
 // ProtocolFile identifies the code of a protocol in a file.
 type ProtocolFile struct {
 	Name   string `json:"name"`   // the name of the file, without its directory
-	SHA256 string `json:"sha256"` // the hash of the file and of the user's modules that it imports, in hexadecimal
+	SHA256 string `json:"sha256"` // the hash of the file and of the user's modules and data that it loads, in hexadecimal
+	// Unhashed names a file that the protocol read only after its start. Only a stored run has it, and is then not reused.
+	Unhashed string `json:"unhashed,omitempty"`
 }
 
 // Row is an entry of the spec key rows.

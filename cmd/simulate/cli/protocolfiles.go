@@ -63,11 +63,12 @@ func protocolsGiven(c *cobra.Command) (items []string) {
 // loadProtocolFiles registers the protocols in the files that the flags of c name.
 func loadProtocolFiles(env *environment, c *cobra.Command) error {
 	if f := c.Flags().Lookup(protofile.InheritedFlag); f != nil {
-		output := os.Stderr
-		if c.Name() == pool.WorkerCommand { // The parent passes on the lines that are not reports.
+		output, isWorker := os.Stderr, c.Name() == pool.WorkerCommand
+		if isWorker { // The parent passes on the lines that are not reports.
 			output = os.Stdout
 		}
-		return external.Inherit(f.Value.(pflag.SliceValue).GetSlice(), output)
+		// A node of a real cluster does not poll, which would take CPU time from what is measured.
+		return external.Inherit(f.Value.(pflag.SliceValue).GetSlice(), output, isWorker)
 	}
 	paths := slices.DeleteFunc(protocolsGiven(c), func(item string) bool { return !isProtocolFile(item) })
 	if f := c.Flags().Lookup(protofile.Flag); f != nil {

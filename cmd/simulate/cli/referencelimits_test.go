@@ -33,7 +33,9 @@ var limitSections = []struct {
 		"internal/realcluster/transport/transport.go MaxMessageBytes",
 	}},
 	{"Protocols in files", []string{
-		"internal/experiment/external/child.go callLimit startLimit maxLineBytes",
+		"internal/experiment/external/child.go libraryCallLimit callLimit libraryStartLimit startLimit maxLineBytes",
+		"internal/experiment/external/java.go compileLimit",
+		"internal/experiment/external/code.go maxKeptBytes",
 		"internal/experiment/external/reply.go maxEffects",
 		"internal/experiment/external/controller.go maxCallsInARow",
 		"internal/experiment/external/declaration.go maxOwnReasons",

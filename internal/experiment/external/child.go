@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"interleave/internal/base/input"
@@ -18,10 +17,13 @@ import (
 )
 
 const (
-	// callLimit limits the time of one call. It exceeds that of the libraries for Python and Java, which can say where
-	// a loop is.
+	// libraryCallLimit limits the time of one call in Python or Java. Their libraries can say where a loop is.
+	libraryCallLimit = 5 * time.Second
+	// callLimit limits the time of one call in any other language.
 	callLimit = 10 * time.Second
-	// startLimit limits the time until a program has made its declarations.
+	// libraryStartLimit limits the time until a file in Python has made its declarations.
+	libraryStartLimit = 20 * time.Second
+	// startLimit limits the time until any other program has made its declarations.
 	startLimit = 30 * time.Second
 	// maxLineBytes limits the bytes of a line from a program.
 	maxLineBytes = 1 << 20
@@ -29,25 +31,18 @@ const (
 	maxErrorLines = 12
 )
 
-// child is a running copy of a program. Only the supervisor uses it without the lock of that program.
+// child is a running copy of a program. It is used under the lock of that program.
 type child struct {
-	process  *processTree
-	requests *os.File
-	replies  *bufio.Reader
-	pipe     *os.File // under replies
-	pending  []byte   // lines that the next flush writes
-	firstID  uint64   // of its controllers
-
-	// patience is the time that is left for the current call, or 0 if there is none. The supervisor counts it down.
-	patience atomic.Int64
-	timedOut atomic.Bool
-	limit    time.Duration // of the current call
-
+	supervised
+	channel channel
+	replies *bufio.Reader  // of channel
+	pending []byte         // lines that the next flush writes
+	firstID uint64         // of its controllers
 	failure *userbug.Error // why it was ended
 }
 
-// startChild starts a child. If spin is set, this process spends an otherwise idle CPU on getting the replies sooner.
-func startChild(cmd *exec.Cmd, spin bool) (*child, error) {
+// startChild starts a child whose prints go to output, which may be nil.
+func startChild(cmd *exec.Cmd, output *os.File, polls bool) (*child, error) {
 	theirInput, requests, err := newPipe()
 	if err != nil {
 		return nil, err
@@ -59,13 +54,19 @@ func startChild(cmd *exec.Cmd, spin bool) (*child, error) {
 	}
 	defer theirOutput.Close()
 	cmd.Stdin, cmd.Stdout = theirInput, theirOutput
-	var reader io.Reader = replies
-	if spin {
-		reader = newSpinningReader(replies)
+	c := &child{channel: channel{requests: requests, replies: replies}}
+	c.replies = bufio.NewReaderSize(&c.channel, maxLineBytes)
+	if output != nil {
+		cmd.Stderr, c.output = output, output
 	}
-	c := &child{requests: requests, pipe: replies, replies: bufio.NewReaderSize(reader, maxLineBytes)}
-	if err := supervise(c, cmd); err != nil {
-		_, _ = requests.Close(), replies.Close()
+	if polls {
+		c.channel.buffer, c.channel.budget = newSharedBuffer(), newPollBudget()
+	}
+	if c.channel.buffer != nil {
+		cmd.Env = append(cmd.Environ(), bufferVariable+"="+c.channel.buffer.path)
+	}
+	if err := supervise(&c.supervised, cmd); err != nil {
+		c.channel.close()
 		if cause, ok := errors.AsType[*os.PathError](err); ok {
 			err = cause.Err
 		}
@@ -74,30 +75,17 @@ func startChild(cmd *exec.Cmd, spin bool) (*child, error) {
 	return c, nil
 }
 
-// await gives the child so long to complete a call, and returns the function that ends the wait.
-func (c *child) await(limit time.Duration) func() {
-	c.limit = limit
-	c.patience.Store(int64(limit))
-	return func() { c.patience.Store(0) }
-}
-
-// tick takes time from the current call, and kills the child if none is left.
-func (c *child) tick(elapsed time.Duration) {
-	left := c.patience.Load()
-	if left > 0 && c.patience.CompareAndSwap(left, left-int64(elapsed)) && left <= int64(elapsed) {
-		c.timedOut.Store(true)
-		c.process.kill()
-	}
-}
-
 func (c *child) flush() {
-	_, _ = c.requests.Write(c.pending) // If the child has exited, readLine says so.
+	c.channel.send(c.pending)
 	c.pending = c.pending[:0]
 }
 
 // readLine returns the next line, which is valid until the next call. A child's report of an error is an error.
 func (c *child) readLine() ([]byte, error) {
 	line, err := c.replies.ReadSlice('\n')
+	for err == nil && len(line) == 1 && c.channel.buffer != nil { // An empty line only wakes this process.
+		line, err = c.replies.ReadSlice('\n')
+	}
 	switch {
 	case errors.Is(err, bufio.ErrBufferFull):
 		return nil, fmt.Errorf("it wrote a line of more than %d bytes, which begins %.40q", maxLineBytes, line)
@@ -116,7 +104,7 @@ func (c *child) readLine() ([]byte, error) {
 // readError returns the error that begins with a line. The rest of the child's output continues it.
 func (c *child) readError(first []byte) error {
 	word, text, _ := strings.Cut(string(first), " ")
-	_ = c.requests.Close() // A child that does not exit by itself does so at the end of its input.
+	_ = c.channel.requests.Close() // A child that does not exit by itself does so at the end of its input.
 	rest, _ := io.ReadAll(io.LimitReader(c.replies, maxLineBytes))
 	lines := strings.Split(strings.TrimSpace(text+"\n"+withoutCarriageReturns(rest)), "\n")
 	lines = lines[:min(len(lines), maxErrorLines)]
@@ -145,8 +133,8 @@ const nextLine = "\n  "
 
 // fail ends the child, and returns the error of this and all later calls.
 func (c *child) fail(heading string, cause error) *userbug.Error {
-	release(c)
-	_, _ = c.requests.Close(), c.pipe.Close()
+	release(&c.supervised)
+	c.channel.close()
 	c.failure = &userbug.Error{Text: fmt.Sprint(heading, nextLine, cause), Summary: cause.Error()}
 	if bug, ok := errors.AsType[*userbug.Error](cause); ok {
 		c.failure.Summary, c.failure.Hang = cmp.Or(bug.Summary, bug.Text), bug.Hang

@@ -106,7 +106,7 @@ func writeChild(t *testing.T, script ...string) string {
 	t.Cleanup(func() { // Windows cannot remove a running program.
 		for _, p := range programs {
 			if p.Path == path && p.child != nil {
-				release(p.child)
+				release(&p.child.supervised)
 			}
 		}
 	})

@@ -2,13 +2,17 @@ package external
 
 import (
 	"fmt"
+	"io/fs"
 	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
+	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -68,7 +72,9 @@ type declaration struct {
 	protocol txnproto.Protocol // without its name and its constructor
 	methods  []method
 	reasons  map[string]txnproto.AbortReason // those that it may give
-	sources  []string                        // relative to its directory
+	sources  []string                        // below its directory
+	modules  []module
+	data     []string // absolute, or relative to its directory
 }
 
 func (d *declaration) has(m method) bool { return slices.Contains(d.methods, m) }
@@ -98,6 +104,8 @@ func parseDeclaration(lines []string) (*declaration, error) {
 	return d, nil
 }
 
+const wantBelow = "want a path below the directory of the protocol"
+
 func (d *declaration) add(word, value string) (err error) {
 	p := &d.protocol
 	switch word {
@@ -125,20 +133,49 @@ func (d *declaration) add(word, value string) (err error) {
 		err = d.addReason(value)
 	case "source":
 		if d.sources = append(d.sources, filepath.ToSlash(value)); !filepath.IsLocal(value) {
-			err = fmt.Errorf("%q is not allowed: want a path below the directory of the protocol", value)
+			err = fmt.Errorf("%q is not allowed: %s", value, wantBelow)
+		}
+	case "module": // Only the library for Python, which is part of this executable, declares these.
+		name, path, _ := strings.Cut(value, " ")
+		d.modules = append(d.modules, module{name, path})
+		if !fs.ValidPath(name) || !filepath.IsLocal(name) || languageOf(path) != python {
+			err = fmt.Errorf("%q is not allowed: want a relative name and the path of a file in Python", value)
+		}
+	case "data":
+		if !slices.Contains(d.data, value) {
+			d.data = append(d.data, value)
 		}
 	default:
-		err = fmt.Errorf("it is not a declaration: want isolation, timestamps, versions, reads, writes, latches, method, param, reason, source or ready")
+		err = fmt.Errorf("it is not a declaration: want isolation, timestamps, versions, reads, writes, latches, method, param, reason, source, data or ready")
 	}
 	return err
 }
 
 func choose[T any](choices map[string]T, name string) (T, error) {
 	value, ok := choices[name]
-	if !ok {
-		return value, fmt.Errorf("%q is not allowed: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(choices)), ", "))
+	if ok {
+		return value, nil
 	}
-	return value, nil
+	known, hint := slices.Sorted(maps.Keys(choices)), ""
+	if meant := nearest(name, known); meant != "" {
+		hint = fmt.Sprintf(" (did you mean %q?)", meant)
+	}
+	return value, fmt.Errorf("%q is not allowed%s: want one of %s", name, hint, strings.Join(known, ", "))
+}
+
+// nearest returns the known name that a typing error or a guess was meant to be, or "". A guess usually has the stem of
+// one of its words: wound-wait for wounded, or timeout for lock-timeout.
+func nearest(name string, known []string) string {
+	if typo := names.Nearest(name, known); typo != "" {
+		return typo
+	}
+	for guess := range strings.FieldsFuncSeq(strings.ToLower(name), func(c rune) bool { return !unicode.IsLetter(c) }) {
+		matches := slices.DeleteFunc(slices.Clone(known), func(k string) bool { return !strings.Contains("-"+k, "-"+guess) })
+		if len(matches) > 0 {
+			return slices.MinFunc(matches, func(a, b string) int { return len(a) - len(b) })
+		}
+	}
+	return ""
 }
 
 var validName = lazyregexp.New(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
@@ -197,6 +234,6 @@ func (d *declaration) addReason(text string) error {
 	case len(d.reasons)+len(engineReasons) >= int(txnproto.NumReasons)-1+maxOwnReasons:
 		return fmt.Errorf("%s is one too many: want at most %d of your own", name, maxOwnReasons)
 	}
-	d.reasons[name] = txnproto.RegisterReason(name, help)
+	d.reasons[name] = txnproto.RegisterReason(name, input.Printable(help))
 	return nil
 }

@@ -10,6 +10,8 @@
 // A process has at most one child for each file, which serves all its controllers, because the conformance suite creates
 // thousands. Calls are synchronous, and the child sees only virtual time, so a run is as deterministic as the user's code.
 //
+// The lines travel through pipes or shared memory; see channel.go. code.go decides what is hashed and kept.
+//
 // The wire is simpler than txnproto.Host in one respect. A child never ends a wait itself. It names the transactions
 // that it waits for, and the controller asks it again when one of them has finished. Wakeups therefore cannot be lost,
 // and the three libraries need no queues.

@@ -1,12 +1,9 @@
 package external
 
 import (
-	"cmp"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,15 +35,15 @@ func Load(paths []string, output *os.File) (notes []string, err error) {
 		return nil, exit.Bad(err)
 	}
 	for _, path := range paths {
-		p := newProgram(description{Name: nameAmong(path, paths), Path: path}, output)
+		p := newProgram(description{Name: nameAmong(path, paths), Path: path}, output, true)
 		if err := p.load(); err != nil {
 			return nil, exit.Bad(err)
 		}
 		if p.Name != protofile.PlainName(path) {
 			notes = append(notes, fmt.Sprintf("%s is called %s, because another protocol has its name", path, p.Name))
 		}
-		if source, newer := cppSource(path); newer {
-			notes = append(notes, fmt.Sprintf("%s is newer than %s: to use your changes, build it again with %s", source, path, buildCommand(source)))
+		if edited := newerThan(path, cppFiles(path)); edited != "" {
+			notes = append(notes, fmt.Sprintf("%s is newer than %s: to use your changes, build it again with %s", edited, path, buildCommand(cppSource(path))))
 		}
 	}
 	return notes, nil
@@ -82,12 +79,6 @@ func checkFileName(path string) error {
 	return nil
 }
 
-func sameFile(a, b string) bool {
-	x, errX := os.Stat(a)
-	y, errY := os.Stat(b)
-	return errX == nil && errY == nil && os.SameFile(x, y)
-}
-
 // nameAmong returns the name of a file's protocol. It never replaces another, with which the user may want to compare it.
 func nameAmong(path string, all []string) string {
 	name := protofile.PlainName(path)
@@ -107,8 +98,10 @@ func isTaken(name string) bool {
 
 // load builds and starts the program, and registers what it declares.
 func (p *program) load() (err error) {
-	if p.Built, err = p.language.build(p.Path); err != nil {
-		return err
+	if p.language == java {
+		if p.Built, err = compileJava(p.Path); err != nil {
+			return err
+		}
 	}
 	if p.Declaration, err = p.start(); err != nil {
 		return err
@@ -117,15 +110,14 @@ func (p *program) load() (err error) {
 }
 
 // Inherit registers the protocols of the parent process, which are values of protofile.InheritedFlag. It executes
-// nothing. The caller must call Close.
-func Inherit(inherited []string, output *os.File) error {
+// nothing. If polls is set, this process and its children spend CPU time on faster calls. The caller must call Close.
+func Inherit(inherited []string, output *os.File, polls bool) error {
 	for _, text := range inherited {
 		var d description
 		if err := json.Unmarshal([]byte(text), &d); err != nil {
 			return exit.Badf("%s: %w", protofile.InheritedFlag, err)
 		}
-		p := newProgram(d, output)
-		p.inherited = true
+		p := newProgram(d, output, polls)
 		if err := p.register(); err != nil {
 			return err
 		}
@@ -157,49 +149,6 @@ func (p *program) register() (err error) {
 	return nil
 }
 
-// readCode returns the source of the program by relative path, and sets its hash. If that is set already, readCode
-// fails unless it is still right, because results would otherwise be credited to the wrong code.
-func (p *program) readCode() (sources map[string]string, _ error) {
-	main, err := os.ReadFile(p.Path)
-	if err != nil {
-		return nil, fmt.Errorf("protocol: %w", err)
-	}
-	sources, sum := map[string]string{}, sha256.New()
-	for _, name := range slices.Concat(p.declared.sources, javaSources(p.Path, p.Built)) {
-		text, err := os.ReadFile(filepath.Join(filepath.Dir(p.Path), name))
-		if err != nil {
-			return nil, userbug.Errorf("%s: source: %v", p.Path, err)
-		}
-		sources[name] = withoutCarriageReturns(text)
-	}
-	code := string(main)
-	isText := p.language.interpreters != nil || strings.HasPrefix(code, "#!")
-	if isText {
-		code = withoutCarriageReturns(main)
-	}
-	fmt.Fprint(sum, code)
-	for _, name := range slices.Sorted(maps.Keys(sources)) {
-		fmt.Fprint(sum, "\x00", name, "\x00", sources[name])
-	}
-	hash := fmt.Sprintf("%x", sum.Sum(nil))
-	if p.Hash = cmp.Or(p.Hash, hash); p.Hash != hash {
-		return nil, userbug.Errorf("%s has changed since this command started: start the command again", p.Path)
-	}
-	if isText {
-		sources[filepath.Base(p.Path)] = code
-	} else if source, newer := cppSource(p.Path); source != "" && !newer {
-		if text, err := os.ReadFile(source); err == nil { // It is kept for the reader, and does not run.
-			sources[filepath.Base(source)] = withoutCarriageReturns(text)
-		}
-	}
-	return sources, nil
-}
-
-// withoutCarriageReturns gives a file the same hash wherever git has checked it out.
-func withoutCarriageReturns(text []byte) string {
-	return strings.ReplaceAll(string(text), "\r\n", "\n")
-}
-
 // StartAll starts the children now, for a process that is about to lose the right to do so.
 func StartAll() error {
 	var errs []error
@@ -209,14 +158,4 @@ func StartAll() error {
 		p.mu.Unlock()
 	}
 	return errors.Join(errs...)
-}
-
-// Close ends all children, even during a call, and removes what was compiled. The process must exit afterwards.
-func Close() {
-	stopSupervising()
-	for _, p := range programs {
-		if !p.inherited && p.Built != "" {
-			_ = os.RemoveAll(p.Built) // It is a temporary directory.
-		}
-	}
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,6 +56,8 @@ func TestBadStarts(t *testing.T) {
 		"; reason constraint no": "only the simulator",
 		"; reason late":          "has no definition",
 		"; source ../secret":     "want a path below",
+		"; module ../a.py b.py":  "want a relative name",
+		"; data .":               "not a regular file",
 		"; source missing.txt":   "missing.txt",
 
 		"; param a bool true; param a bool true": "a is declared twice",
@@ -127,7 +130,7 @@ func TestHashCoversTheSources(t *testing.T) {
 func TestInheritExecutesNothing(t *testing.T) {
 	parent := load(t, "method scan")
 	inherited := strings.Replace(protofile.Named(parent.Name).Inherited, `"Name":"`, `"Name":"copy-`, 1)
-	if err := Inherit([]string{inherited}, nil); err != nil {
+	if err := Inherit([]string{inherited}, nil, true); err != nil {
 		t.Fatal(err)
 	}
 	s := scripted{programs[len(programs)-1], t}
@@ -141,13 +144,86 @@ func TestInheritExecutesNothing(t *testing.T) {
 
 func TestStaleExecutable(t *testing.T) {
 	dir := t.TempDir()
-	program, source := writeFile(t, dir, "p.exe", ""), writeFile(t, dir, "p.cpp", "")
+	program := writeFile(t, dir, "p.exe", "")
+	files := []string{
+		writeFile(t, dir, "p.cpp", "#include <map>\n#include \"a.hpp\""),
+		writeFile(t, dir, "a.hpp", " # include <b.h>"), writeFile(t, dir, "b.h", `#include "a.hpp"`),
+	}
+	writeFile(t, dir, "map", "")
+	if got := cppFiles(program); !slices.Equal(got, files) {
+		t.Fatalf("the files are %q, want %q", got, files)
+	}
 	info, _ := os.Stat(program)
-	for seconds, want := range map[int]bool{-5: false, 5: true} {
-		at := info.ModTime().Add(time.Duration(seconds) * time.Second)
-		err := os.Chtimes(source, at, at)
-		if found, newer := cppSource(program); err != nil || found != source || newer != want {
-			t.Errorf("a source that is %d s newer gives %q, %v, %v", seconds, found, newer, err)
+	for _, edited := range append(files, "") {
+		for _, file := range files {
+			at := info.ModTime().Add(-5 * time.Second)
+			if file == edited {
+				at = at.Add(10 * time.Second)
+			}
+			if err := os.Chtimes(file, at, at); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := newerThan(program, files); got != edited {
+			t.Errorf("got %q, want %q", got, edited)
+		}
+	}
+}
+
+func TestOnlyTextBelowTheDirectoryIsKept(t *testing.T) {
+	outside := writeFile(t, t.TempDir(), "outside.txt", "1")
+	path := writeChild(t, greeting+"; data plain.txt; data .hidden; data binary; data "+outside+"; ready", "access 1 => data plain.txt; granted", "access 2 => data late.txt; granted")
+	dir := filepath.Dir(path)
+	files := []string{outside, writeFile(t, dir, "plain.txt", "1"), writeFile(t, dir, ".hidden", "1"), writeFile(t, dir, "binary", "\x00")}
+	if _, err := Load([]string{path}, nil); err != nil {
+		t.Fatal(err)
+	}
+	s := scripted{programs[len(programs)-1], t}
+	if kept := protofile.Named(s.Name).Sources; len(kept) != 1 || kept["plain.txt"] != "1" {
+		t.Errorf("got %q, want only plain.txt", kept)
+	}
+	if s.play(1, "t1 read 1", "t2 read 1"); protofile.Unhashed(s.Name) != "late.txt" {
+		t.Errorf("the unhashed file is %q", protofile.Unhashed(s.Name))
+	}
+	for _, file := range files {
+		before := s.Hash
+		s.Hash = ""
+		writeFile(t, "", file, "2")
+		if _, err := s.readCode(); err != nil || s.Hash == before {
+			t.Errorf("an edit of %s keeps the hash (%v)", file, err)
+		}
+	}
+}
+
+func TestLibrariesListTheReasons(t *testing.T) {
+	d, _ := parseDeclaration(nil)
+	for _, l := range []*language{python, java, cpp} {
+		_, list, _ := strings.Cut(libraryFile(l.libraryName), "The reasons")
+		list, _, _ = strings.Cut(list, ".")
+		for reason := range d.reasons {
+			if !strings.Contains(list, " "+reason) {
+				t.Errorf("%s does not list %s", l.libraryName, reason)
+			}
+		}
+	}
+}
+
+func TestNearestReason(t *testing.T) {
+	d, _ := parseDeclaration(nil)
+	for guess, want := range map[string]string{
+		"wound-wait": "wounded", "timeout": "lock-timeout", "ssi": "ssi-pivot", "WAIT_DIE": "wait-die", "nowait": "no-wait",
+		"validation-failed": "validation", "ww-conflict": "write-conflict",
+	} {
+		if _, err := choose(d.reasons, guess); err == nil || !strings.Contains(err.Error(), `did you mean "`+want) {
+			t.Errorf("%s: got %v, want %s", guess, err, want)
+		}
+	}
+}
+
+func TestPythonModulesFitInTheEnvironment(t *testing.T) {
+	for _, name := range pythonModules {
+		if n := len(libraryFile(name + ".py")); n > 32_000 {
+			t.Errorf("%s has %d bytes, which is too many for a variable on Windows", name, n)
 		}
 	}
 }

@@ -1,8 +1,6 @@
 package external
 
 import (
-	"io"
-	"os"
 	"os/exec"
 	"syscall"
 	"unsafe"
@@ -32,8 +30,3 @@ func startTree(cmd *exec.Cmd) (*processTree, error) {
 	_ = cmd.Process.WithHandle(func(process uintptr) { _ = windows.AssignProcessToJobObject(job, windows.Handle(process)) })
 	return newProcessTree(cmd, func() { _, _ = cmd.Process.Kill(), windows.CloseHandle(job) }), nil
 }
-
-func newPipe() (r, w *os.File, _ error) { return os.Pipe() }
-
-// newSpinningReader does not spin on this system.
-func newSpinningReader(pipe *os.File) io.Reader { return pipe }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
@@ -15,15 +16,18 @@ import (
 )
 
 // maxDeclarations bounds the lines before "ready".
-const maxDeclarations = 200
+const maxDeclarations = 1000
+
+// directoryVariable is the environment variable in which a child finds the directory of its data files.
+const directoryVariable = "INTERLEAVE_DIRECTORY"
 
 // program is a loaded file, with the child that serves its controllers in this process.
 type program struct {
 	description
-	language  *language
-	declared  *declaration
-	inherited bool     // from the parent process, which then usually has a worker on every CPU
-	output    *os.File // receives what the child prints; nil discards it
+	language *language
+	declared *declaration
+	polls    bool     // see Inherit
+	output   *os.File // receives what the child prints; nil discards it
 
 	mu     sync.Mutex // held during a call, because a real cluster calls each shard's controller on another goroutine
 	child  *child     // nil before the first controller
@@ -33,8 +37,8 @@ type program struct {
 	dropped   []uint64 // the controllers that have been garbage collected, but that the child still has
 }
 
-func newProgram(d description, output *os.File) *program {
-	p := &program{description: d, language: languageOf(d.Path), output: output}
+func newProgram(d description, output *os.File, polls bool) *program {
+	p := &program{description: d, language: languageOf(d.Path), output: output, polls: polls}
 	programs = append(programs, p)
 	startSupervising()
 	return p
@@ -46,10 +50,8 @@ func (p *program) start() (lines []string, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.output != nil {
-		cmd.Stderr = p.output
-	}
-	if p.child, err = startChild(cmd, !p.inherited); errors.Is(err, process.Refusal) {
+	cmd.Env = append(cmd.Environ(), directoryVariable+"="+filepath.Dir(resolved(p.Path)))
+	if p.child, err = startChild(cmd, p.output, p.polls); errors.Is(err, process.Refusal) {
 		return nil, userbug.Errorf("%s has stopped: reload the page", p.Path)
 	} else if err != nil {
 		return nil, fmt.Errorf("protocol: cannot execute %s: %w: want a .py or .java file, or an executable for this system; "+
@@ -73,6 +75,9 @@ func (c *child) readDeclaration() (lines []string, _ error) {
 		return nil, fmt.Errorf("it begins with %.40q, and this release understands only %q", first, greeting)
 	case first != greeting:
 		return nil, strayOutput(line)
+	}
+	if b := c.channel.buffer; b != nil && b.accepted.Load() == 0 {
+		c.channel.dropBuffer()
 	}
 	for len(lines) < maxDeclarations {
 		if line, err = c.readLine(); err != nil || string(line) == "ready" {

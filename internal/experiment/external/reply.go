@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"interleave/internal/base/param"
+	"interleave/internal/base/protofile"
 	"interleave/txnproto"
 )
 
@@ -158,6 +159,11 @@ func (c *controller) apply(word []byte, w *words) {
 		}
 	case "send":
 		c.send(w)
+	case "data":
+		if path := string(w.rest); !slices.Contains(c.program.declared.data, path) {
+			protofile.Named(c.program.Name).MarkUnhashed(path)
+		}
+		w.rest = nil
 	case "kill":
 		b, killed := c.open[txnproto.TxnID(w.number())], uint64(0)
 		if reason := c.readReason(w); w.err == nil && c.kill(b, reason) {

@@ -24,7 +24,7 @@ type call struct {
 func (m call) String() string {
 	switch m.method {
 	case methodNew:
-		return "the constructor"
+		return "creating a controller"
 	case methodTimer:
 		return "a timer"
 	case methodReceive, methodReset:
@@ -84,7 +84,7 @@ func (c *controller) exchange(m call) txnproto.Answer {
 		answer, err = c.readReply(&m)
 	}
 	if err != nil {
-		if source, _ := cppSource(c.program.Path); source != "" && errors.Is(err, errEnded) {
+		if errors.Is(err, errEnded) && cppSource(c.program.Path) != "" {
 			err = fmt.Errorf("%w; for the line, build it with -g -fsanitize=address,undefined", err)
 		}
 		panic(c.child.fail(fmt.Sprintf("%s: %v failed:", c.program.Path, m), err))

@@ -35,7 +35,7 @@ func NewStarter(path string) (*Starter, error) {
 	if err := checkFileName(path); err != nil {
 		return nil, err
 	}
-	s := &Starter{Text: l.starter, LibraryPath: filepath.Join(filepath.Dir(path), l.libraryName), Library: l.library, Protocol: path}
+	s := &Starter{Text: libraryFile(l.starterName), LibraryPath: filepath.Join(filepath.Dir(path), l.libraryName), Library: libraryFile(l.libraryName), Protocol: path}
 	if filepath.Base(path) == path {
 		s.Protocol = "./" + path
 	}

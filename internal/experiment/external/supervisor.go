@@ -2,10 +2,12 @@ package external
 
 import (
 	"errors"
+	"os"
 	"os/exec"
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -16,9 +18,10 @@ var supervisor struct {
 	starts chan *exec.Cmd
 	ready  chan started
 
-	mu       sync.Mutex // held during a start
-	children []*child
-	stopped  bool
+	mu          sync.Mutex // held during a start
+	children    []*supervised
+	directories []string // temporary ones
+	stopped     bool
 }
 
 type started struct {
@@ -53,13 +56,45 @@ func startSupervising() {
 	})
 }
 
+// supervised is a process whose calls have a time limit.
+type supervised struct {
+	process *processTree
+	output  *os.File // what it prints to, or nil
+
+	// patience is the time that is left for the current call, or 0 if there is none. The supervisor counts it down.
+	patience atomic.Int64
+	timedOut atomic.Bool
+	limit    time.Duration // of the current call
+}
+
+// await gives the child so long to complete a call, and returns the function that ends the wait.
+func (c *supervised) await(limit time.Duration) func() {
+	c.limit = limit
+	c.patience.Store(int64(limit))
+	return func() { c.patience.Store(0) }
+}
+
+// tick takes time from the current call, and kills the child if none is left.
+func (c *supervised) tick(elapsed time.Duration) {
+	left := c.patience.Load()
+	if left > 0 && c.output != nil && isBlocked(c.output) {
+		return // It may be waiting for the user to read on.
+	}
+	if left > 0 && c.patience.CompareAndSwap(left, left-int64(elapsed)) && left <= int64(elapsed) {
+		c.timedOut.Store(true)
+		c.process.kill()
+	}
+}
+
+var errStopped = errors.New("the command has ended")
+
 // supervise starts the process of c.
-func supervise(c *child, cmd *exec.Cmd) error {
+func supervise(c *supervised, cmd *exec.Cmd) error {
 	s := &supervisor
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.stopped {
-		return errors.New("the command has ended")
+		return errStopped
 	}
 	s.starts <- cmd
 	result := <-s.ready
@@ -70,21 +105,39 @@ func supervise(c *child, cmd *exec.Cmd) error {
 }
 
 // release ends the process of c.
-func release(c *child) {
+func release(c *supervised) {
 	s := &supervisor
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.children = slices.DeleteFunc(s.children, func(other *child) bool { return other == c })
+	s.children = slices.DeleteFunc(s.children, func(other *supervised) bool { return other == c })
 	c.process.end()
 }
 
-// stopSupervising ends all children, and lets no other start.
-func stopSupervising() {
+// temporaryDirectory creates a directory that Close removes.
+func temporaryDirectory() (string, error) {
+	s := &supervisor
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.stopped {
+		return "", errStopped
+	}
+	dir, err := os.MkdirTemp("", "interleave-classes-")
+	if err == nil {
+		s.directories = append(s.directories, dir)
+	}
+	return dir, err
+}
+
+// Close ends all children and compilers, even during a call, and removes what was compiled. The process must exit afterwards.
+func Close() {
 	s := &supervisor
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.children {
 		c.process.end()
+	}
+	for _, dir := range s.directories {
+		_ = os.RemoveAll(dir) // Nothing more can be done about it.
 	}
 	s.children, s.stopped = nil, true
 }

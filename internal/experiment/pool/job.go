@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/suggest"
@@ -159,6 +160,9 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 		r = r.AtPeak(*j.Peak)
 	}
 	if j.Kept != "" {
+		if r.ProtocolFile != nil {
+			r.ProtocolFile.Unhashed = protofile.Unhashed(j.Spec.Protocol)
+		}
 		if err := store.Save(j.Kept, j.Build, j.Part, r); err != nil {
 			return nil, err
 		}

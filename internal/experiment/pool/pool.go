@@ -162,6 +162,7 @@ func (p Pool) Resume(ctx context.Context, jobs []Job, s *store.Sweep, build stri
 	done, err := p.runWithPeaks(ctx, missing, func(p Pool, probes []Job) ([]*reports.Result, error) {
 		return p.Resume(ctx, probes, &store.Sweep{Dir: filepath.Join(s.Dir, store.ProbesDir), Log: p.Log}, build)
 	})
+	s.NoteUnhashed(done)
 	for i := range results {
 		if results[i] == nil {
 			results[i], done = done[0], done[1:]

@@ -17,10 +17,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
@@ -42,7 +44,8 @@ type Sweep struct {
 	Claim *atomicfile.Claim
 	Log   io.Writer // receives notes
 
-	measured bool // the sweep is part of a Measurement
+	measured      bool // the sweep is part of a Measurement
+	notedUnhashed bool
 }
 
 // Path returns the name of r's file.
@@ -80,6 +83,20 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 		s.noteResuming(len(runs), remaining)
 	}
 	return results, nil
+}
+
+func hasUnhashedInput(r *result.Result) bool {
+	return r != nil && r.ProtocolFile != nil && r.ProtocolFile.Unhashed != ""
+}
+
+// NoteUnhashed says, once, why some new results cannot be reused. Any of them may be nil.
+func (s *Sweep) NoteUnhashed(results []*result.Result) {
+	if i := slices.IndexFunc(results, hasUnhashedInput); i >= 0 && !s.notedUnhashed {
+		s.notedUnhashed = true
+		f := results[i].ProtocolFile
+		fmt.Fprintf(s.Log, "simulate: note: %s reads %s only after its start, so that file is not kept, and the runs are not reused: "+
+			"load it in every constructor\n", input.Printable(f.Name), input.Printable(f.Unhashed))
+	}
 }
 
 func (s *Sweep) noteResuming(runs, remaining int) {
@@ -159,6 +176,7 @@ func (s *Sweep) load(r *spec.Run, command, build string) ([]*result.Result, erro
 		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
 	case err != nil || runset.RequestedCommand(stored[len(stored)-1]) != command:
 		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, PreviousDir))
+	case hasUnhashedInput(stored[0]): // That file may have been edited.
 	case !s.measured && stored[0].RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
 	default:
 		return stored, nil

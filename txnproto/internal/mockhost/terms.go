@@ -18,7 +18,7 @@ func Term(p *txnproto.Protocol, inGo, inFile string) string {
 
 // inFile is String for a protocol in a file.
 func (c *loggedCall) inFile() string {
-	answer := " does not return"
+	answer := " fails" // It has crashed, hung or given an invalid answer.
 	if c.returned {
 		answer = fmt.Sprintf(" = %v", c.answer)
 	}

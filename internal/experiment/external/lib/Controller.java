@@ -4,6 +4,7 @@
 // your protocol only serves you and your editor.
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -11,13 +12,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.lang.invoke.VarHandle;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -117,7 +125,12 @@ public abstract class Controller {
 
     static Answer waitFor(Txn... blockers) { return waitFor(List.of(blockers)); }
 
-    /** Aborts the attempt, for a reason such as "wait-die". finish follows. */
+    /**
+     * Aborts the attempt, whose finish follows. The reasons, also for kill, are:
+     * deadlock, wait-die, wounded, no-wait, lock-timeout, cannot-lock, ts-order,
+     * validation, forward-validation, pending, write-conflict, ssi-pivot, cascade
+     * and leader-change. declareReason adds one of your own.
+     */
     static Answer abort(String reason) { return new Answer("abort " + reason); }
 
     // Methods to override.
@@ -210,6 +223,15 @@ public abstract class Controller {
     /** In the constructor, declares an abort reason of your own. */
     static void declareReason(String name, String definition) { Wire.declare("reason " + name + " " + definition); }
 
+    /**
+     * In the constructor, declares a file beside the protocol, and returns its path. Declare each
+     * file that you read, or stored runs would be reused after you have edited it.
+     */
+    static Path dataFile(String name) {
+        Wire.effects.append("data ").append(name).append('\n');
+        return Path.of(System.getenv("INTERLEAVE_DIRECTORY")).resolve(name);
+    }
+
     /** In a field's initializer, declares a parameter for --param, and returns its value. */
     final int param(String name, int byDefault, int lowest, int highest) {
         return Integer.parseInt(valueOf(name, "int", byDefault, " " + lowest + " " + highest));
@@ -236,11 +258,11 @@ public abstract class Controller {
         return value;
     }
 
-    /** Serves the class that the argument names. */
+    /** Serves a class. The arguments are its name and the seconds that a call may take. */
     public static void main(String[] args) throws IOException {
         System.setOut(System.err);
         System.setIn(InputStream.nullInputStream());
-        Wire.watch(Thread.currentThread());
+        Wire.watch(Thread.currentThread(), Integer.parseInt(args[1]));
         try {
             Wire.write("interleave 1");
             Wire.serve(Wire.describe(args[0]));
@@ -252,12 +274,120 @@ public abstract class Controller {
         Runtime.getRuntime().halt(0);
     }
 
+    /** Carries lines through the pipes, or through memory that simulate shares. Its channel.go has the rules. */
+    private static final class Channel extends InputStream {
+        static final int LENGTH = 0, HOST_BLOCKED = 4, CHILD_BLOCKED = 8, ACCEPTED = 12, DATA = 16, BYTES = 4096;
+        static final long POLL_NANOS = 200_000;
+
+        final InputStream requests = new FileInputStream(FileDescriptor.in);
+        final OutputStream replies = new FileOutputStream(FileDescriptor.out);
+        final BufferedReader lines = new BufferedReader(new InputStreamReader(this, StandardCharsets.UTF_8));
+        final ByteBuffer buffer = map().order(ByteOrder.nativeOrder()).putInt(ACCEPTED, 1);
+        /** The bytes that have arrived, but are not yet read. */
+        final ByteBuffer unread = ByteBuffer.allocate(BYTES).limit(0);
+        /** Whether the latest message was in the buffer. */
+        boolean shared;
+
+        /** Returns the shared buffer, or else a private one, in which no request ever arrives. */
+        static ByteBuffer map() {
+            String path = System.getenv("INTERLEAVE_BUFFER_1");
+            ProcessHandle parent = path == null ? null : ProcessHandle.current().parent().orElse(null);
+            if (parent != null && path.startsWith("/proc/" + parent.pid() + "/")) {
+                try (RandomAccessFile file = new RandomAccessFile(path, "rw")) {
+                    return file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, BYTES);
+                } catch (IOException e) {
+                    // The pipes serve instead.
+                }
+            }
+            return ByteBuffer.allocate(BYTES);
+        }
+
+        void write(byte[] message) throws IOException {
+            shared &= message.length <= BYTES - DATA;
+            if (!shared) {
+                replies.write(message);
+                return;
+            }
+            buffer.put(DATA, message);
+            VarHandle.releaseFence();
+            buffer.putInt(LENGTH, -message.length);
+            if (buffer.getInt(HOST_BLOCKED) != 0) replies.write('\n');
+        }
+
+        String readLine() throws IOException {
+            String line = lines.readLine();
+            while (line != null && line.isEmpty()) line = lines.readLine();
+            return line;
+        }
+
+        @Override public int read() throws IOException { return unread.hasRemaining() || receive() ? unread.get() & 0xff : -1; }
+
+        @Override public int read(byte[] to, int offset, int most) throws IOException {
+            if (!unread.hasRemaining() && !receive()) return -1;
+            int n = Math.min(most, unread.remaining());
+            unread.get(to, offset, n);
+            return n;
+        }
+
+        /** Fills unread, and returns false at the end of the input. */
+        boolean receive() throws IOException {
+            if (shared) {
+                long began = System.nanoTime();
+                while (length() <= 0 && System.nanoTime() - began < POLL_NANOS) Thread.yield();
+                if (length() < 0) replies.write('\n');
+            }
+            int n = length();
+            shared = n > 0;
+            if (shared) {
+                buffer.get(DATA, unread.array(), 0, n).putInt(LENGTH, 0);
+            } else {
+                buffer.putInt(CHILD_BLOCKED, 1);
+                n = requests.read(unread.array());
+                buffer.putInt(CHILD_BLOCKED, 0);
+            }
+            unread.position(0).limit(Math.max(n, 0));
+            return n > 0;
+        }
+
+        int length() {
+            int length = buffer.getInt(LENGTH);
+            VarHandle.acquireFence();
+            return length;
+        }
+    }
+
+    /** Finds static fields, which the controllers of all shards would share. */
+    private static final class SharedState {
+        /** Checks all classes below a directory, whose package has the given prefix. */
+        static void reject(File directory, String prefix, Class<?> protocol) throws ReflectiveOperationException {
+            for (String file : new TreeSet<>(List.of(directory.list()))) {
+                if (new File(directory, file).isDirectory()) reject(new File(directory, file), prefix + file + ".", protocol);
+                if (!file.endsWith(".class")) continue;
+                Class<?> c = Class.forName(prefix + file.replace(".class", ""), false, protocol.getClassLoader());
+                if (c.getNestHost() == Controller.class) continue;
+                for (Field field : c.getDeclaredFields()) {
+                    if (isShared(field, protocol)) {
+                        throw new IllegalStateException("all shards would share the field " + field.getName() + " of " + c.getSimpleName() + ": remove static");
+                    }
+                }
+            }
+        }
+
+        /** Allows constants, but no variable of the protocol, and no collection that is still to be filled. */
+        static boolean isShared(Field field, Class<?> protocol) throws IllegalAccessException {
+            if (!Modifier.isStatic(field.getModifiers()) || field.isSynthetic()) return false;
+            if (!Modifier.isFinal(field.getModifiers()) && field.getDeclaringClass().isAssignableFrom(protocol)) return true;
+            field.setAccessible(true);
+            Object value = field.get(null);
+            boolean empty = value instanceof Map<?, ?> m && m.isEmpty() || value instanceof Collection<?> c && c.isEmpty();
+            return empty && !value.getClass().getName().matches("java.util.(ImmutableCollections|Arrays|Collections.(Empty|Unmodifiable)).*");
+        }
+    }
+
     private static final class Wire {
         record Setup(int shard, int shards, long horizon, long seed, Map<String, String> params) {}
 
-        static final BufferedReader requests = new BufferedReader(
-            new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
-        static final OutputStream replies = new FileOutputStream(FileDescriptor.out);
+        static final Channel channel = new Channel();
         static final StringBuilder effects = new StringBuilder();
         static final Map<String, Kind> kinds = new HashMap<>();
         static Setup setup = new Setup(0, 1, 0, 0, Map.of());
@@ -275,7 +405,7 @@ public abstract class Controller {
         }
 
         static void write(String last) throws IOException {
-            replies.write(effects.append(last).append('\n').toString().getBytes(StandardCharsets.UTF_8));
+            channel.write(effects.append(last).append('\n').toString().getBytes(StandardCharsets.UTF_8));
             effects.setLength(0);
         }
 
@@ -285,7 +415,7 @@ public abstract class Controller {
             try {
                 request = null;
                 write(question);
-                return Long.parseUnsignedLong(requests.readLine());
+                return Long.parseUnsignedLong(channel.readLine());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } finally {
@@ -303,8 +433,8 @@ public abstract class Controller {
             Constructor<? extends Controller> constructor = protocol.getDeclaredConstructor();
             constructor.setAccessible(true);
             constructor.newInstance();
+            SharedState.reject(new File(System.getProperty("java.class.path")), "", protocol);
             for (Class<?> c = protocol; c != Controller.class; c = c.getSuperclass()) {
-                for (Field field : c.getDeclaredFields()) rejectStatic(field);
                 for (Method method : c.getDeclaredMethods()) {
                     boolean optional = Set.of("prepare", "scan", "recover", "receive", "reset").contains(method.getName());
                     if (optional && overrides(method)) declare("method " + method.getName());
@@ -320,21 +450,10 @@ public abstract class Controller {
                 m -> m.getName().equals(method.getName()) && Arrays.equals(m.getParameterTypes(), method.getParameterTypes()));
         }
 
-        /** Allows constants, but no variable and no collection that is still to be filled. */
-        static void rejectStatic(Field field) throws IllegalAccessException {
-            if (!Modifier.isStatic(field.getModifiers()) || field.isSynthetic()) return;
-            field.setAccessible(true);
-            Object value = field.get(null);
-            boolean empty = value instanceof Map<?, ?> m && m.isEmpty() || value instanceof Collection<?> c && c.isEmpty();
-            if (empty || !Modifier.isFinal(field.getModifiers())) {
-                throw new IllegalStateException("all shards would share the field " + field.getName() + ": remove static");
-            }
-        }
-
         static void serve(Constructor<? extends Controller> constructor) throws Exception {
             for (Kind kind : Kind.values()) kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);
             Map<String, Controller> controllers = new HashMap<>();
-            for (String line; (line = requests.readLine()) != null; request = null) {
+            for (String line; (line = channel.readLine()) != null; request = null) {
                 String[] words = line.split(" ");
                 request = words;
                 switch (words[0]) {
@@ -411,17 +530,27 @@ public abstract class Controller {
         }
 
         /** Starts a thread that reports a call that does not return. */
-        static void watch(Thread main) {
+        static void watch(Thread main, int limit) {
             Thread watcher = new Thread(() -> {
                 String[] seen = null;
-                for (int seconds = 0; seconds < 5; seen = request) {
+                for (int seconds = 0; seconds < limit; seen = request) {
                     LockSupport.parkNanos(1_000_000_000L);
-                    seconds = seen != null && seen == request ? seconds + 1 : 0;
+                    if (seen == null || seen != request) seconds = 0;
+                    else if (!isBlockedOnOutput(main)) seconds++;
                 }
-                fail("hang it has not returned for 5s: is this loop endless?", main.getStackTrace());
+                fail("hang it has not returned for " + limit + "s: is this loop endless?", main.getStackTrace());
             });
             watcher.setDaemon(true);
             watcher.start();
+        }
+
+        /** Reports whether a thread prints to a reader that has stopped, as a pager does. */
+        @SuppressWarnings("deprecation") // Java 17 has no threadId.
+        static boolean isBlockedOnOutput(Thread thread) {
+            if (!thread.getStackTrace()[0].getClassName().equals("java.io.FileOutputStream")) return false;
+            long before = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+            LockSupport.parkNanos(100_000_000L);
+            return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()) == before;
         }
 
         /** Reports an error with the innermost lines of the user's code, and exits. */
@@ -430,7 +559,7 @@ public abstract class Controller {
             Arrays.stream(stack).filter(f -> f.getModuleName() == null && !"Controller.java".equals(f.getFileName())).limit(3)
                 .forEach(f -> report.append('\n').append(f.getFileName() + ":" + f.getLineNumber() + " in " + f.getMethodName()));
             try {
-                replies.write(report.append('\n').toString().getBytes(StandardCharsets.UTF_8));
+                channel.replies.write(report.append('\n').toString().getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 // simulate has exited.
             }

@@ -7,16 +7,10 @@ serves you, your editor and your type checker.
 from __future__ import annotations
 
 import functools
-import importlib.machinery
 import os
 import random
-import sys
-import threading
-import time
-import traceback
-import types
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, ClassVar, Literal, NoReturn, TypeVar, cast
+from typing import ClassVar, Literal, TypeVar
 
 __all__ = ["GRANTED", "Answer", "Controller", "Op", "Timer", "Txn", "abort", "wait"]
 
@@ -80,7 +74,12 @@ def wait(blockers: Txn | Iterable[Txn] = ()) -> Answer:
 
 
 def abort(reason: str) -> Answer:
-    """Abort the attempt, for a reason such as "wait-die". finish follows."""
+    """Abort the attempt, whose finish follows. The reasons, also for kill, are:
+
+    deadlock, wait-die, wounded, no-wait, lock-timeout, cannot-lock, ts-order,
+    validation, forward-validation, pending, write-conflict, ssi-pivot, cascade
+    and leader-change. Controller.declare_reason adds one of your own.
+    """
     return Answer(f"abort {_word(reason)}")
 
 
@@ -224,11 +223,19 @@ class Controller:
         if self._interleave.params is None:
             _effect("reason", _word(name), *definition.split())
 
+    def data_file(self, name: str) -> str:
+        """In __init__, declare a file beside the protocol, and return its path.
+
+        An edit of the file then counts as an edit of the protocol. A file that
+        you open at the top or in __init__ needs no declaration.
+        """
+        path = os.path.join(os.environ["INTERLEAVE_DIRECTORY"], name)
+        open(path, "rb").close()  # The library notices every file that is opened.
+        return path
+
 
 # The rest of this file speaks the line protocol, and is of no concern to a protocol.
 
-_MAIN = "__protocol__"
-_OPTIONAL = ["prepare", "scan", "recover", "receive", "reset"]
 _effects: list[bytes] = []
 
 
@@ -249,204 +256,19 @@ def _effect(*words: object) -> None:
     _effects.append(" ".join(map(str, words)).encode() + b"\n")
 
 
-def _write(last: bytes) -> None:
-    if _effects:
-        last = b"".join(_effects) + last
-        _effects.clear()
-    while last:
-        last = last[_replies.write(last) :]
-
-
-class _Loader:
-    """Runs the file anew for each shard, so that shards share no variables."""
-
-    def __init__(self, path: str) -> None:
-        self.directory = os.path.dirname(os.path.abspath(path))
-        with open(path, "rb") as file:
-            self.code = compile(file.read(), path, "exec", dont_inherit=True)
-        self.modules: dict[str, str] = {}  # the paths of the user's own, by name
-        loader: Any = importlib.machinery.SourceFileLoader
-        loader.get_code = functools.cache(loader.get_code)
-
-    def load(self) -> type[Controller]:
-        for name in self.modules:
-            sys.modules.pop(name, None)
-        module = sys.modules[_MAIN] = types.ModuleType(_MAIN)
-        module.__file__ = self.code.co_filename
-        sys.path.insert(0, self.directory)
-        exec(self.code, vars(module))
-        sys.path.remove(self.directory)  # A later import would not be in the hash.
-        for value in reversed(vars(module).values()):
-            if isinstance(value, type) and issubclass(value, Controller):
-                if value.__module__ == _MAIN:
-                    return value
-        raise TypeError("the file defines no subclass of interleave.Controller")
-
-    def find_modules(self) -> None:
-        for name, module in list(sys.modules.items()):
-            path = getattr(module, "__file__", None) or ""
-            stem = os.path.join(self.directory, *name.split("."))
-            if path in (stem + ".py", os.path.join(stem, "__init__.py")):
-                self.modules[name] = os.path.relpath(path, self.directory)
-
-
 class _Shard:
-    """A controller, with what the library keeps for it."""
+    """What the library keeps for a controller."""
 
-    def __init__(self, cls: type[Controller], setup: list[bytes] | None) -> None:
-        """setup is None for the instance that only makes the declarations."""
-        words = [word.decode() for word in setup or b"0 0 1 0 0".split()]
-        now, shard, shards, horizon, self.seed = map(int, words[:5])
-        self.params = dict(zip(words[5::2], words[6::2])) if setup else None
+    def __init__(self, seed: int, params: dict[str, str] | None, reply: Callable[[], int]) -> None:
+        self.seed = seed
+        self.params = params  # None for the instance that only makes the declarations
+        self.reply = reply  # sends the effects, and returns the reply to the last
         self.open: dict[int, Txn] = {}
         self.timers: dict[int, Callable[[], object]] = {}
         self.last_timer = 0
-        c = self.controller = cls.__new__(cls)
-        c._interleave, c.transactions, c.now = self, self.open, now / 1e9
-        c.shard, c.shards, c.horizon = shard, shards, horizon
-        cls.__init__(c)
 
     def ask(self, *words: object) -> int:
         if self.params is None:
             return 0
         _effect(*words)
-        _write(b"")
-        return int(_requests.readline() or os._exit(0))
-
-    def call(self, name: bytes, args: list[bytes]) -> bytes:
-        """Make any call but access, and return the last line of its reply."""
-        c, number = self.controller, int(args[0])
-        if name == b"finish":
-            tx = self.open.pop(number)
-            tx.commit_ts, tx.writes = int(args[2]), set(map(int, args[3:]))
-            c.finish(tx, args[1] == b"committed")
-        elif name == b"prepare":
-            tx = self.open[number]
-            tx.writes = set(map(int, args[1:]))
-            return _line_of(c.prepare(tx), c.prepare)
-        elif name == b"scan":
-            return _line_of(c.scan(self.open[number], range(*map(int, args[1:]))), c.scan)
-        elif name == b"recover":
-            tx = self.open[number]
-            tx.keys, tx.writes = set(map(int, args[1:])), set(map(int, args[1:]))
-            c.recover(tx)
-        elif name == b"timer":
-            self.timers.pop(number)()
-        elif name == b"receive":
-            c.receive(number, [int(word) for word in args[1:]])
-        else:
-            c.reset(number)
-        return b"ok\n"
-
-
-def _line_of(answer: object, method: Callable[..., object]) -> bytes:
-    if isinstance(answer, Answer):
-        return answer._line
-    code = method.__code__
-    raise TypeError(
-        f"{code.co_name} returned {answer!r}: want GRANTED, wait(...) or abort(...)\n"
-        f"{os.path.basename(code.co_filename)}:{code.co_firstlineno}: is a return missing?"
-    )
-
-
-class _Server:
-    """Answers the requests of simulate."""
-
-    def __init__(self) -> None:
-        self.request: list[bytes] = []  # the one in progress
-
-    def declare(self, loader: _Loader) -> None:
-        cls = loader.load()
-        _Shard(cls, None)  # Its constructor declares the parameters and the reasons.
-        _effects[:] = [line for line in _effects if line.startswith((b"param ", b"reason "))]
-        for name, value in cls._declared.items():
-            _effect(name, *str(value).split())
-        for name in _OPTIONAL:
-            if getattr(cls, name) is not getattr(Controller, name):
-                _effect("method", name)
-        loader.find_modules()
-        for path in loader.modules.values():
-            _effect("source", path)
-        _write(b"ready\n")
-
-    def serve(self, loader: _Loader) -> None:
-        shards: dict[bytes, _Shard] = {}
-        for line in _requests:
-            words = self.request = line.split()
-            name = words[0]
-            if name == b"access":  # the most frequent call
-                shard = shards[words[1]]
-                c, tx = shard.controller, shard.open[int(words[3])]
-                op = Op(words[4].decode(), int(words[5]))
-                c.now = int(words[2]) / 1e9
-                tx.keys.add(op.key)
-                answer = c.access(tx, op)
-                _write(_line_of(answer, c.access) if answer is not GRANTED else b"granted\n")
-                if answer is GRANTED:
-                    if op.reads:
-                        tx.reads.add(op.key)
-                    if op.writes:
-                        tx.writes.add(op.key)
-            elif name == b"begin":
-                tx = Txn(*map(int, words[2:]))
-                shards[words[1]].open[tx.id] = tx
-            elif name == b"new":
-                shards[words[1]] = _Shard(loader.load(), words[2:])
-                _write(b"ok\n")
-            elif name == b"drop":
-                del shards[words[1]]
-            else:
-                shard = shards[words[1]]
-                shard.controller.now = int(words[2]) / 1e9
-                _write(shard.call(name, words[3:]))
-
-    def watch(self, thread: int) -> NoReturn:
-        """Report a call that does not return. Imports at the start may take longer."""
-        seen, seconds = self.request, 0
-        waiting = [_Server.serve.__code__, _Shard.ask.__code__]  # for simulate
-        while True:
-            time.sleep(1)
-            frame = sys._current_frames()[thread]
-            if self.request is not seen:
-                seen, seconds = self.request, 0
-            elif frame.f_code not in waiting:
-                seconds += 1
-            if seconds == (5 if seen else 20):
-                text = f"it has not returned for {seconds}s: is this loop endless?"
-                _fail("hang", text, traceback.extract_stack(frame))
-
-
-def _fail(word: str, text: str, stack: Sequence[traceback.FrameSummary]) -> NoReturn:
-    """Report an error with the innermost lines of the user's code, and exit."""
-    system = os.path.dirname(os.__file__)
-    own = [f for f in stack if not f.filename.startswith(("<", system))]
-    for f in own[:-4:-1]:
-        text += f"\n{os.path.basename(f.filename)}:{f.lineno} in {f.name}: {f.line}"
-    _effects.clear()
-    try:
-        _write(f"{word} {text}\n".encode(errors="replace"))
-    finally:
-        os._exit(1)
-
-
-def _main() -> None:
-    server = _Server()
-    threading.Thread(target=server.watch, args=[threading.get_ident()], daemon=True).start()
-    try:
-        _write(b"interleave 1\n")
-        loader = _Loader(sys.argv[1])
-        server.declare(loader)
-        server.serve(loader)
-    except BaseException as error:  # sys.exit is an error too.
-        text = "".join(traceback.format_exception_only(type(error), error)).strip()
-        _fail("error", text, traceback.extract_tb(error.__traceback__))
-
-
-if __name__ == "__main__":
-    sys.modules["interleave"] = sys.modules["__main__"]
-    # The protocol gets no input, and its prints go to standard error.
-    _requests, _replies = open(os.dup(0), "rb"), open(os.dup(1), "wb", buffering=0)
-    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-    os.dup2(2, 1)
-    cast(Any, sys.stdout).reconfigure(line_buffering=True, errors="backslashreplace")
-    _main()
+        return self.reply()

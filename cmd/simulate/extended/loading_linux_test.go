@@ -1,0 +1,244 @@
+//go:build slow
+
+package extended_test
+
+import (
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// put writes pairs of a path and a text. A text "-> TARGET" makes a symbolic link.
+func (p program) put(files ...string) {
+	p.t.Helper()
+	for i := 0; i < len(files); i += 2 {
+		path := filepath.Join(p.dir, files[i])
+		err := os.MkdirAll(filepath.Dir(path), 0o700)
+		if target, isLink := strings.CutPrefix(files[i+1], "-> "); err == nil && isLink {
+			err = os.Symlink(target, path)
+		} else if err == nil {
+			err = os.WriteFile(path, []byte(files[i+1]), 0o700)
+		}
+		if err != nil {
+			p.t.Fatal(err)
+		}
+	}
+}
+
+// starterAt is like withStarter, for any path and language.
+func starterAt(t *testing.T, path string, edits ...string) program {
+	needs(t, map[string]string{".py": "python3", ".java": "javac", ".cpp": "c++"}[filepath.Ext(path)])
+	p := program{t, t.TempDir(), ""}
+	if err := os.MkdirAll(filepath.Join(p.dir, filepath.Dir(path)), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	p.run(0, words("new", path))
+	p.edit(path, edits...)
+	return p
+}
+
+func TestWorkingDirectoryDoesNotRun(t *testing.T) {
+	for _, pythonPath := range []string{"", ".", ":lib"} {
+		t.Setenv("PYTHONPATH", pythonPath)
+		p := withStarter(t, "from interleave", "import dataclasses, subprocess\nfrom interleave", "return wait(blockers)", "1 / 0")
+		for _, name := range words("linecache sitecustomize usercustomize random threading inspect ast tokenize org msvcrt _colorize interleave_loader") {
+			p.put(name+".py", "open('executed', 'a').write(__name__ + ' ')")
+		}
+		p.blames(1, "schedule --protocol ./mine.py b1 w2(x) w1(x)", "ZeroDivisionError")
+		if names, err := os.ReadFile(filepath.Join(p.dir, "executed")); err == nil {
+			t.Errorf("PYTHONPATH=%s: these have run: %s", pythonPath, names)
+		}
+	}
+}
+
+const storedRun = "run --spec plain.yaml --replication quorum --out out" + brief + " --protocol "
+
+// wantEditNoticed turns wait-die into no-wait, by replacing 0 with 1 in a file whose size and time stay the same.
+func (p program) wantEditNoticed(protocol, file string, verifyCopy bool) {
+	p.t.Helper()
+	p.put("plain.yaml", "figures: none")
+	before := p.results(storedRun + protocol)[0]
+	info, _ := os.Stat(filepath.Join(p.dir, file))
+	p.edit(file, "0", "1")
+	if err := os.Chtimes(filepath.Join(p.dir, file), info.ModTime(), info.ModTime()); err != nil {
+		p.t.Fatal(err)
+	}
+	if verifyCopy {
+		kept := filepath.Join("out/protocols", before.Protocol(), filepath.Base(protocol))
+		if all, _ := p.output(0, words("verify out --protocol-file", kept), "1 run reproduced"); strings.Contains(all, "other code") {
+			p.t.Errorf("the copy has another hash:\n%s", all)
+		}
+	}
+	if p.results(storedRun + protocol)[0].Digest == before.Digest {
+		p.t.Errorf("an edit of %s gave the stored run", file)
+	}
+}
+
+func TestEditsOfWhatPythonLoads(t *testing.T) {
+	for _, c := range []struct {
+		name, top, file, pythonPath string
+		kept                        bool
+	}{
+		{"bytecode", "from cfg import DIE", "src/cfg.py", "", true},
+		{"sys.path", "sys.path.insert(0, here + '/lib'); from cfg import DIE", "src/lib/cfg.py", "", true},
+		{"parent", "sys.path.append(here + '/..'); from cfg import DIE", "cfg.py", "", true},
+		{"PYTHONPATH", "from pkg.cfg import DIE", "elsewhere/pkg/cfg.py", "elsewhere", true},
+		{"working directory", "from cfg import DIE", "cfg.py", ".", true},
+		{"runpy", "import runpy; DIE = runpy.run_path(here + '/cfg.py')['DIE']", "src/cfg.py", "", true},
+		{"data", "DIE = '1' in open(here + '/cfg.json').read()", "src/cfg.json", "", true},
+		{"data elsewhere", "DIE = '1' in open('cfg.json').read()", "cfg.json", "", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Setenv("PYTHONPATH", c.pythonPath)
+			p := starterAt(t, "src/mine.py", "from interleave", "import os, sys; here = os.path.dirname(__file__)\n"+c.top+"\nfrom interleave", "if any(", "if DIE or any(")
+			p.put(c.file, "DIE = 0\n")
+			if err := exec.Command("python3", "-m", "py_compile", filepath.Join(p.dir, c.file)).Run(); err != nil {
+				t.Fatal(err)
+			}
+			p.wantEditNoticed("src/mine.py", c.file, c.kept)
+		})
+	}
+}
+
+func TestFileThatIsReadLate(t *testing.T) {
+	p := withStarter(t, "if any(", "if __import__('cfg').DIE or any(")
+	p.put("cfg.py", "DIE = 0\n")
+	p.wantEditNoticed("./mine.py", "cfg.py", false)
+	p.run(0, words(storedRun+"./mine.py"), "mine.py reads cfg.py only after its start")
+	p.run(0, words("verify out --protocol ./mine.py"), "1 run reproduced")
+}
+
+func TestLogIsNoInput(t *testing.T) {
+	p := withStarter(t, "        # The lock", "        with open('log', 'a') as log: log.write('new')\n        # The lock")
+	first, second := p.results("run --protocol ./mine.py"+brief), p.results("run --protocol ./mine.py"+brief)
+	if *first[0].ProtocolFile != *second[0].ProtocolFile {
+		t.Error("the log is in the hash")
+	}
+}
+
+func TestEditsOfWhatJavaLoads(t *testing.T) {
+	p := starterAt(t, "src/J.java", "if (other.firstTs", "if (util.Cfg.DIE != die || other.firstTs",
+		"    J() {", `final int die = Integer.parseInt(java.nio.file.Files.readString(dataFile("cfg.json")));`+"\nJ() throws Exception {")
+	p.put("src/util/Cfg.java", "package util; public class Cfg { public static final int DIE = 0; }", "src/cfg.json", "0")
+	p.wantEditNoticed("src/J.java", "src/util/Cfg.java", true)
+	p.wantEditNoticed("src/J.java", "src/cfg.json", false)
+}
+
+func TestEditsOfWhatCppLoads(t *testing.T) {
+	p := starterAt(t, "c.cpp", "#include <utility>", `#include "lib/rule.hpp"`, "if (other.first_ts", "if (die || other.first_ts",
+		"    WaitDie() {", `bool die = param("die", false) || std::ifstream(data_file("cfg.json")).get() == '1';`+"\nWaitDie() {")
+	p.put("lib/rule.hpp", "#include <fstream>\n", "cfg.json", "0")
+	p.build("c")
+	p.wantEditNoticed("./c", "cfg.json", false)
+	p.wantFile("out/protocols/c/lib/rule.hpp", "fstream")
+	p.edit("lib/rule.hpp", "\n", "\n\n")
+	p.run(0, words("list protocol ./c"), "lib/rule.hpp is newer than ./c: to use your changes, build it again")
+
+	p.edit("c.cpp", "bool die", `int n = param("n", 3); double x = param("x", 0.5); bool s = param("s", "old"); bool die`)
+	out, _ := exec.Command("c++", "-std=c++17", "-fsyntax-only", filepath.Join(p.dir, "c.cpp")).CombinedOutput()
+	if strings.Count(string(out), "error") != 3 || !strings.Contains(string(out), "param needs the bounds") {
+		t.Errorf("want an error for each parameter without bounds or choices:\n%s", out)
+	}
+}
+
+func TestSymbolicLinks(t *testing.T) {
+	p := starterAt(t, "src/mine.py", "from interleave", "from cfg import DIE\nfrom interleave", "if any(", "if DIE or any(")
+	p.put("src/cfg.py", "DIE = 0\n", "work/link.py", "-> ../src/mine.py", "work/up", "-> ../src", "work/own", "text", "work/alias", "-> own")
+	p.wantEditNoticed("work/link.py", "src/cfg.py", true)
+	for source, code := range map[string]int{"up/cfg.py": 2, "link.py": 2, "alias": 0} {
+		p.put("work/script", "#!/bin/sh\nprintf 'interleave 1\\nsource "+source+"\\nready\\n'; cat")
+		if all, _ := p.output(code, words("list protocol work/script")); strings.Contains(all, "want a path below") != (code == 2) {
+			t.Errorf("source %s: %s", source, all)
+		}
+	}
+}
+
+func TestPagerStopsTheClock(t *testing.T) {
+	t.Parallel()
+	var commands []*exec.Cmd
+	var outputs []io.Reader
+	for file, edit := range map[string][]string{
+		"a.py":   {"return GRANTED", "return print('x' * 200000) or GRANTED"},
+		"A.java": {"Request request =", `System.out.println("x".repeat(200000)); Request request =`},
+	} {
+		c := starterAt(t, file, edit...).command(words("schedule w1(x) c1 --protocol", file))
+		output, _ := c.StderrPipe()
+		if err := c.Start(); err != nil {
+			t.Fatal(err)
+		}
+		_, _ = output.Read(make([]byte, 1))
+		commands, outputs = append(commands, c), append(outputs, output)
+	}
+	time.Sleep(12 * time.Second) // longer than both limits of a call
+	for i, c := range commands {
+		rest, _ := io.ReadAll(outputs[i])
+		if err := c.Wait(); err != nil {
+			t.Errorf("%v: %s", err, strings.TrimLeft(string(rest), "x"))
+		}
+	}
+}
+
+func TestHintsInPython(t *testing.T) {
+	t.Parallel()
+	for _, c := range [][3]string{
+		{"from interleave", "import sys, time; time.sleep(getattr(sys, 'pause', 0)); sys.pause = 60\nfrom interleave", "run again for each shard, and took over 5s"},
+		{"return wait(blockers)", "breakpoint()", "use print, and replay the case with simulate schedule mine.py:32"},
+		{"return wait(blockers)", "import pdb; pdb.set_trace()", "a debugger cannot run here"},
+		{"return wait(blockers)", "return abort('wound-wait')", `did you mean "wounded"?`},
+	} {
+		if all, _ := withStarter(t, c[0], c[1]).output(1, words("schedule --protocol mine.py b1 w2(x) w1(x)"), c[2]); strings.Contains(all, "does not return") {
+			t.Errorf("the trace misleads:\n%s", all)
+		}
+	}
+}
+
+func TestEscapeCharacters(t *testing.T) {
+	const file = "./a\x1b[2J.py"
+	p := starterAt(t, file, "        # The lock", "        self.param('p', 'a\\x1b[1m', ['a\\x1b[1m', 'b'])\n        # The lock", "return wait(blockers)", "1 / 0")
+	for _, line := range []string{"list protocol", "schedule w1(x) --protocol", "schedule b1 w2(x) w1(x) --protocol", "run" + brief + " --protocol", "test --only dirty-write"} {
+		if all, _ := p.output(anyCode, words(line, file)); strings.Contains(all, "\x1b") {
+			t.Errorf("%s prints %q", line, all)
+		}
+	}
+	p.run(0, words("list protocol", file), `a\x1b[1m`, `a\x1b[2J.py`)
+}
+
+func TestJavaFiles(t *testing.T) {
+	for _, c := range [][3]string{
+		{"import", "/* Lab 2 */\npackage edu.cs;\nimport", `J.java must be in no package, like the library: remove "package edu.cs;"`},
+		{"import", "\ufeffimport", "J.java begins with a byte order mark"},
+		{"    J() {", "static class Table { static final Map<Long, Txn> owners = new HashMap<>(); }\nJ() {", "share the field owners of Table"},
+	} {
+		if all, _ := starterAt(t, "J.java", c[0], c[1]).output(2, words("list protocol J.java"), c[2]); strings.Count(all, "\n") > 3 {
+			t.Errorf("want only the cause:\n%s", all)
+		}
+	}
+	p := starterAt(t, "Übung 1/J.java", "    J() {", `static final List<Long> NONE = List.of(), EMPTY = java.util.Collections.emptyList();
+		static class Log { static boolean verbose; }
+		enum Mode { SHARED }
+		J() {`)
+	p.put("bin/java", "#!/bin/sh\necho an older JVM; exit 1")
+	t.Setenv("PATH", filepath.Join(p.dir, "bin")+":"+os.Getenv("PATH"))
+	t.Setenv("LC_ALL", "C")
+	p.run(0, words("schedule w1(x) c1 --protocol", "Übung 1/J.java"), "serializable")
+}
+
+func TestInterruptedCompilerLeavesNothing(t *testing.T) {
+	p, temporary := starterAt(t, "J.java"), t.TempDir()
+	p.put("bin/javac", "#!/bin/sh\ntouch compiling; sleep 600")
+	c := p.command(words("run --protocol J.java"))
+	c.Env = append(c.Env, "TMPDIR="+temporary, "PATH="+filepath.Join(p.dir, "bin")+":"+os.Getenv("PATH"))
+	if err := c.Start(); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the compiler", func() bool { _, err := os.Stat(filepath.Join(p.dir, "compiling")); return err == nil })
+	_, _ = c.Process.Signal(syscall.SIGINT), c.Wait()
+	if left, _ := os.ReadDir(temporary); len(left) > 0 {
+		t.Errorf("%v is left", left)
+	}
+}

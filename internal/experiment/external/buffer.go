@@ -1,0 +1,42 @@
+package external
+
+import "sync/atomic"
+
+// bufferVariable is the environment variable that offers a shared buffer, as the path /proc/PID/fd/N. A library accepts it
+// only if PID is its parent, because a wrapper in between may want to see the lines.
+//
+// The buffer is private to the libraries. Users' executables contain the one for C++, so another layout needs another name.
+const bufferVariable = "INTERLEAVE_BUFFER_1"
+
+const bufferBytes = 4096
+
+// bufferLayout is the memory that this process shares with a child. It holds one message at a time; see channel.
+type bufferLayout struct {
+	// length is that of a request, or minus that of a reply. The sender sets it last, and the receiver clears it.
+	length atomic.Int32
+	// Each side sets its mark while it reads its pipe.
+	hostBlocked, childBlocked atomic.Int32
+	accepted                  atomic.Int32 // set by the child before its greeting
+	data                      [bufferBytes - 16]byte
+}
+
+type sharedBuffer struct {
+	*bufferLayout
+	path string
+	free func()
+}
+
+func (b *bufferLayout) hasRequest() bool { return b.length.Load() > 0 }
+func (b *bufferLayout) hasReply() bool   { return b.length.Load() < 0 }
+
+func (b *bufferLayout) putRequest(message []byte) { b.length.Store(int32(copy(b.data[:], message))) }
+
+// takeReply returns the reply, which is valid until the next request, or nil if there is none.
+func (b *bufferLayout) takeReply() []byte {
+	n := -int64(b.length.Load())
+	if n <= 0 {
+		return nil
+	}
+	b.length.Store(0)
+	return b.data[:min(n, int64(len(b.data)))] // A bug in C++ can overwrite the length.
+}

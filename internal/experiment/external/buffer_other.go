@@ -1,0 +1,9 @@
+//go:build !linux
+
+package external
+
+// newSharedBuffer returns nil, because only Linux has the buffer.
+func newSharedBuffer() *sharedBuffer { return nil }
+
+// yieldCPU has no means on this system. If the child needs this CPU, the pollBudget soon runs out.
+func yieldCPU() {}
