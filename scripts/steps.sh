@@ -3,12 +3,12 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # runner.sh reads the lists, and sets out.
 
 lint_steps='format vet staticcheck lint api tidy generated'
-ci_steps="$lint_steps shellcheck javascript libraries tests databases slow wine servers race readme"
+ci_steps="$lint_steps shellcheck javascript libraries servers tests databases slow wine race readme"
 evidence_steps='cross-arch long'
 all_steps="$ci_steps $evidence_steps"
 
 # These steps mostly wait or use one CPU, so each runs beside the steps after it.
-background_steps='databases cross-arch'
+background_steps='servers databases cross-arch'
 
 # Less garbage collection makes the compiler, the linters and most simulations faster.
 collect_less() { export GOGC=400; }

@@ -88,6 +88,7 @@ const mostTests = 50
 // they tend to take longest, and should not be left to run alone at the end.
 func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 	var selections []selection
+	tests := map[string]int{} // by package, so that its halves start together
 	for _, dir := range dirs {
 		src, err := readSource(files, dir)
 		if err != nil {
@@ -101,6 +102,7 @@ func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 		}
 		slices.Sort(names)
 		names = slices.Compact(names) // Files for different platforms may define the same test.
+		tests[dir] = len(names)
 		if len(names) > mostTests {
 			half := len(names) / 2
 			selections = append(selections, selection{dir, names[:half]}, selection{dir, names[half:]})
@@ -108,6 +110,6 @@ func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 			selections = append(selections, selection{dir, names})
 		}
 	}
-	slices.SortStableFunc(selections, func(a, b selection) int { return len(b.tests) - len(a.tests) })
+	slices.SortStableFunc(selections, func(a, b selection) int { return tests[b.dir] - tests[a.dir] })
 	return selections, nil
 }

@@ -86,8 +86,10 @@ func TestLargePackageRunsInHalves(t *testing.T) {
 		names = append(names, fmt.Sprint("Test", 100+i))
 		text += "func " + names[i] + "() {}\n"
 	}
-	want := fmt.Sprint([]selection{{"./a", names[mostTests/2:]}, {"./a", names[:mostTests/2]}})
-	if got := listed(t, "slow", map[string]string{"a/a_test.go": text}); got != want {
+	// Package b is larger than either half, but smaller than the whole.
+	smaller := strings.Replace(text, "func Test100() {}", "", 1)
+	want := fmt.Sprint([]selection{{"./a", names[:mostTests/2]}, {"./a", names[mostTests/2:]}, {"./b", names[1:]}})
+	if got := listed(t, "slow", map[string]string{"a/a_test.go": text, "b/b_test.go": smaller}); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
