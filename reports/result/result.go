@@ -197,7 +197,7 @@ type Result struct {
 type ProtocolFile struct {
 	Name   string `json:"name"`   // the name of the file, without its directory
 	SHA256 string `json:"sha256"` // the hash of the file and of the user's modules and data that it loads, in hexadecimal
-	// Unhashed names a file that the protocol read only after its start. Only a stored run has it, and is then not reused.
+	// Unhashed is the name of a file that the protocol read only after its start. Only a stored run has it, and is then not reused.
 	Unhashed string `json:"unhashed,omitempty"`
 }
 

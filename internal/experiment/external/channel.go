@@ -17,12 +17,15 @@ import (
 //     polls, because the receiver may be waiting for that CPU.
 //   - An empty line on the pipe wakes the receiver. The sender writes one at once if the receiver is marked as blocked. That
 //     mark is only a hint, so the sender also writes one before it blocks, if its message is still in the buffer.
+//
+// Where polling does not pay, the two sides share one CPU instead; see affinity.
 type channel struct {
 	requests, replies *os.File
 	buffer            *sharedBuffer // nil if the child has only the pipes
-	budget            *pollBudget   // nil if this process never polls
-	polls             bool          // the next Read begins by polling
-	unread            []byte        // the rest of a reply in the buffer
+	budget            *pollBudget   // nil if this process neither polls nor binds
+	affinity          affinity
+	polls             bool   // the next Read begins by polling
+	unread            []byte // the rest of a reply in the buffer
 }
 
 // pollLimit exceeds the time in which an idle virtual CPU wakes. Otherwise, two sides that have blocked once would go on
@@ -31,7 +34,15 @@ const pollLimit = 200 * time.Microsecond
 
 // send ignores errors. If the child has exited, Read says so.
 func (c *channel) send(message []byte) {
-	c.polls = c.budget != nil && c.budget.allows()
+	if c.budget != nil {
+		c.polls = c.budget.allows()
+		// Two sides that poll on one CPU make the kernel move other programs off it.
+		if c.polls && (c.buffer == nil || !c.budget.backsOff()) {
+			c.affinity.releaseChild()
+		} else {
+			c.affinity.bind()
+		}
+	}
 	switch {
 	case !c.polls || c.buffer == nil || len(message) > len(c.buffer.data):
 		_, _ = c.requests.Write(message)
@@ -47,6 +58,7 @@ func (c *channel) wakeChild() { _, _ = c.requests.WriteString("\n") }
 
 // Read implements io.Reader. With a buffer, there can be empty lines between the replies.
 func (c *channel) Read(p []byte) (int, error) {
+	defer c.affinity.unbind()
 	if !c.polls {
 		return c.receive(p)
 	}
@@ -59,7 +71,11 @@ func (c *channel) Read(p []byte) (int, error) {
 		c.wakeChild()
 	}
 	n, err := c.receive(p)
-	c.budget.charge(realTime() - began)
+	allowance := bufferAllowance
+	if c.buffer == nil {
+		allowance = pipeAllowance
+	}
+	c.budget.charge(realTime()-began, allowance)
 	return n, err
 }
 
@@ -88,6 +104,7 @@ func (c *channel) receive(p []byte) (int, error) {
 }
 
 func (c *channel) close() {
+	c.affinity.unbind()
 	_, _ = c.requests.Close(), c.replies.Close()
 	c.dropBuffer()
 }

@@ -52,10 +52,16 @@ func TestChannelLosesNothing(t *testing.T) {
 					}
 				}
 			}
+			defer func() { // A binding that leaked would slow down every process that this thread starts.
+				if now := newAffinity(0); now.allowed != c.channel.affinity.allowed {
+					t.Error("the thread is still bound to one CPU")
+				}
+			}()
 			exchange("new 1 0 0 2 0 0", "ok")
 			random := rand.New(rand.NewPCG(1, 2))
 			pause := func() uint64 { return []uint64{0, 0, 180 + random.Uint64N(40)}[random.IntN(3)] }
 			for i := range uint64(1500) {
+				*c.channel.budget = *newPollBudget()
 				c.channel.budget.rest = random.IntN(5) / 4
 				count := []int{0, 0, 0, bufferBytes/2 - random.IntN(30)}[random.IntN(4)]
 				numbers := string(line(nil).numbers(pause(), i)) + strings.Repeat(" 7", count)

@@ -72,6 +72,7 @@ func startChild(cmd *exec.Cmd, output *os.File, polls bool) (*child, error) {
 		}
 		return nil, err
 	}
+	c.channel.affinity = newAffinity(cmd.Process.Pid)
 	return c, nil
 }
 
@@ -83,6 +84,7 @@ func (c *child) flush() {
 // readLine returns the next line, which is valid until the next call. A child's report of an error is an error.
 func (c *child) readLine() ([]byte, error) {
 	line, err := c.replies.ReadSlice('\n')
+	c.channel.affinity.unbind()                                   // A reply that was written too early needs no Read.
 	for err == nil && len(line) == 1 && c.channel.buffer != nil { // An empty line only wakes this process.
 		line, err = c.replies.ReadSlice('\n')
 	}

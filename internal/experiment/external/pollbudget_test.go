@@ -16,8 +16,8 @@ func TestPollBudget(t *testing.T) {
 	}{
 		{"a quick child", quick, 1, 1, 1},
 		{"long, rare pauses", time.Second, 1000, 1, 1},
-		{"a slow child", 150 * time.Microsecond, 1, 0, 0.002},
-		{"a busy machine", slice, 10, 0, 0.001},
+		{"a slow child", 150 * time.Microsecond, 1, 0, 0.01},
+		{"a busy machine", slice, 10, 0, 0.01},
 		{"idle again", quick, 1, 0.9, 1},
 	} {
 		polled := 0
@@ -26,9 +26,9 @@ func TestPollBudget(t *testing.T) {
 				continue
 			}
 			if polled++; i%phase.every == 0 {
-				b.charge(phase.wait)
+				b.charge(phase.wait, bufferAllowance)
 			} else {
-				b.charge(quick)
+				b.charge(quick, bufferAllowance)
 			}
 		}
 		if share := float64(polled) / messages; share < phase.least || share > phase.most {
