@@ -133,7 +133,7 @@ var runMetrics = []Definition{
 	define("queue_mean", metric.Number, lower, "mean wait queue length seen by a blocked operation", ofNodes(func(r *Result) float64 { return r.QueueMean })).titled("mean queue length").notInCSV(),
 	define("queue_max", metric.Count, lower, "maximum wait queue length seen by a blocked operation", ofNodes(func(r *Result) int { return r.QueueMax })).titled("max queue length").notInCSV(),
 	defineTotal("deadlocks", lower, "cycles detected in the waits-for graph", ofNodes(func(r *Result) uint64 { return r.Deadlocks })),
-	defineTotal("false_deadlocks", lower, "phantom deadlocks: cycles that no longer existed when the abort reached the victim", ofNodes(func(r *Result) uint64 { return r.FalseDeadlocks })),
+	defineTotal("false_deadlocks", lower, "phantom deadlocks: cycles that no longer existed when the abort reached the victim", ofNodes(func(r *Result) uint64 { return r.FalseDeadlocks }).onlyIf(countsFalseDeadlocks)),
 	defineTotal("message_count", lower, "number of messages", ofNodes(func(r *Result) uint64 { return r.Resources.MessageCount })),
 	defineTotal("message_bytes", lower, "total size of the messages, in bytes", ofNodes(func(r *Result) uint64 { return r.Resources.MessageBytes })),
 	defineTotal("cross_zone_bytes", lower, "bytes sent from one zone to another", ofZones(func(z *Zones) uint64 { return z.CrossZoneBytes })).titled("bytes between zones"),
@@ -289,3 +289,6 @@ func ProtocolMetrics(results []*Result) (all []Definition) {
 	}
 	return all
 }
+
+// countsFalseDeadlocks is false where nothing has counted them: a protocol in a file has no means to.
+func countsFalseDeadlocks(r *Result, _ *Class) bool { return r.ProtocolFile == nil || r.Deadlocks == 0 }

@@ -25,6 +25,8 @@ type controller struct {
 	timers  map[uint64]event.Timer
 	// unprompted counts the timers and messages since the last call for a transaction.
 	unprompted int
+	// watermark is the highest result of oldestTS. The child may have forgotten what older transactions need.
+	watermark txnproto.Timestamp
 }
 
 var (
@@ -40,6 +42,7 @@ type branch struct {
 	key      txnproto.Key // of the latest operation
 	answer   txnproto.Answer
 	blockers []txnproto.TxnID
+	written  []txnproto.Key // by its granted operations, even those that then failed or were rolled back
 	woken    bool
 	prepared bool
 }
@@ -73,6 +76,9 @@ func (c *controller) Prepare(tx *txnproto.Txn) txnproto.Answer {
 func (c *controller) decide(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	c.program.mu.Lock()
 	defer c.program.mu.Unlock()
+	if tx.TS < c.watermark && c.open[tx.ID] == nil { // Its client has given up, and the operation is late.
+		return txnproto.Abort(txnproto.TSOrder)
+	}
 	b := c.branchOf(tx)
 	if b.op = op; op != nil {
 		b.key = op.Key
@@ -85,6 +91,18 @@ func (c *controller) decide(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	c.askWoken()
 	c.current = nil
 	return b.answer
+}
+
+// oldestTS is Host.OldestTS, but also covers the attempts that are open here although their clients have given up.
+func (c *controller) oldestTS() txnproto.Timestamp {
+	oldest := c.host.OldestTS()
+	for _, b := range c.open { // order: a minimum
+		if !b.prepared {
+			oldest = min(oldest, b.tx.TS)
+		}
+	}
+	c.watermark = max(c.watermark, oldest)
+	return oldest
 }
 
 // defaultChecks is the cost of a request whose work the child does not count. As in the built-in protocols, it is a
@@ -115,8 +133,13 @@ func (c *controller) ask(b *branch, checks uint64) {
 	case !b.answer.IsGranted():
 	case b.op == nil:
 		b.prepared = true
-	case c.program.declared.protocol.Versioning.KeepsOld():
-		b.op.Snapshot = txnproto.Version(b.tx.TS)
+	default:
+		if c.program.declared.protocol.Versioning.KeepsOld() {
+			b.op.Snapshot = txnproto.Version(b.tx.TS)
+		}
+		if b.op.Kind.Writes() && b.tx.Put(b.key) == nil {
+			b.written = append(b.written, b.key)
+		}
 	}
 	if c.stopWaiting(b); b != c.current {
 		c.host.Resolve(b.tx, b.answer)

@@ -69,7 +69,11 @@ func TestCalls(t *testing.T) {
 			name:     "a woken waiter kills the transaction that woke it",
 			rules:    []string{"access 1 => wait", "access 2 => wake 1; granted", "access 1 => kill 2 wounded", "1 => granted"},
 			commands: []string{"t1 update 1", "t2 update 2"},
-			stands:   "t1 ready, t2 wounded", requests: "access 1 update 1; 1; finish 2 aborted 0",
+			stands:   "t1 ready, t2 wounded", requests: "access 1 update 1; 1; finish 2 aborted 0 2",
+		},
+		{
+			name: "an abort releases a duplicate insert", commands: []string{"t1 update 2", "t1 insert 1"},
+			stands: "t1 constraint", requests: "access 1 insert 1; finish 1 aborted 0 2 1",
 		},
 		{
 			name: "an own reason", declarations: "reason too-old it has expired", rules: []string{"access => abort too-old"},
@@ -120,6 +124,7 @@ func TestCosts(t *testing.T) {
 		{"method prepare", nil, txnproto.Work{Checks: 3 + 2}},                                         // T1 validates two operations.
 		{"", []string{"access 2 => wait 1"}, txnproto.Work{Checks: 3, Steps: 1}},                      // The repetition is free.
 		{"", []string{"access 2 => work 4 5; work 1 1; granted"}, txnproto.Work{Checks: 7, Steps: 6}}, // It replaces one check.
+		{"", []string{"access => work 0 0; granted AGAIN"}, txnproto.Work{Checks: 3}},                 // No operation is free.
 	} {
 		_, d := load(t, c.declarations, c.rules...).play(1, "t1 read 1", "t1 update 2", "t2 update 1", "t1 commit")
 		if got := d.Shards[0].Stats().Work; got != c.want {

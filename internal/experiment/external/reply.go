@@ -58,7 +58,7 @@ func (w *words) end() error {
 
 // readReply applies the effects of a call, answers its questions and charges its cost.
 func (c *controller) readReply(m *call) (txnproto.Answer, error) {
-	counted := false
+	counted, before := false, c.host.Stats().Checks
 	for range maxEffects {
 		text, err := c.child.readLine()
 		if err != nil {
@@ -70,6 +70,8 @@ func (c *controller) readReply(m *call) (txnproto.Answer, error) {
 			answer := c.readAnswer(m, word, &w)
 			if !counted {
 				c.chargeDefault(m, answer)
+			} else if stats := c.host.Stats(); m.method != methodPrepare { // No count makes an operation free.
+				stats.Checks = max(stats.Checks, before+m.checks)
 			}
 			return answer, w.end()
 		case "work":
@@ -173,7 +175,7 @@ func (c *controller) apply(word []byte, w *words) {
 	case "version":
 		c.answerQuestion(uint64(c.host.Store().Get(txnproto.Key(w.number())).Version))
 	case "oldest":
-		c.answerQuestion(uint64(c.host.OldestTS()))
+		c.answerQuestion(uint64(c.oldestTS()))
 	default:
 		w.err = cmp.Or(w.err, strayOutput(w.line))
 	}

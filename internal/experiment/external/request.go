@@ -3,6 +3,7 @@ package external
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"interleave/internal/base/userbug"
@@ -121,6 +122,13 @@ func (c *controller) appendCall(l line, m *call) line {
 	}
 	for i := range m.b.tx.Puts {
 		l = l.numbers(uint64(m.b.tx.Puts[i].Key))
+	}
+	if m.outcome == txnproto.Aborted { // The child must also release an insert that has found a duplicate.
+		for i, key := range m.b.written {
+			if m.b.tx.Put(key) == nil && !slices.Contains(m.b.written[:i], key) {
+				l = l.numbers(uint64(key))
+			}
+		}
 	}
 	return l
 }
