@@ -12,11 +12,13 @@
 //     wound-wait if it declares txnproto.DrawsBegin, a new timestamp for each attempt.
 //   - Isolation: the history satisfies the guaranteed level in random runs, also with skewed
 //     timestamps unless the protocol requires real-time order; in all interleavings of the
-//     [Anomalies]; and in those of larger schedules that have at most one preemption.
+//     [Anomalies]; and in random schedules with buffered writes, any order of prepares, installations
+//     and finishes, aborts, late operations, timers and messages. A failure of these is shrunk.
+//   - Deadlocks: a transaction that is aborted for one is on a cycle of waits.
 //   - Anomalies: if the protocol lists any, exactly those occur.
 //   - Values: reads return, and commits install, the values that programs wrote.
-//   - Recovery: prepared transactions survive a leader change and still exclude conflicting
-//     ones.
+//   - Recovery: prepared transactions survive a leader change at any step, and still exclude
+//     conflicting ones.
 //   - Wakeups: a waiter that aborts or times out unblocks those queued behind it.
 //   - Leaks: no branch, timer, message, lock or [Leaker] state remains at the end.
 //   - No false conflicts: an uncontended transaction neither waits nor aborts, even if it
@@ -42,6 +44,7 @@ import (
 	"time"
 
 	"interleave/internal/base/protofile"
+	"interleave/internal/check/property"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -183,9 +186,10 @@ func Hold(t *testing.T, p *txnproto.Protocol) { hold(t, p, defaultEffort) }
 type effort struct {
 	preemptions    int // the most in an interleaving of an anomaly; 0: no limit
 	hotRowRequests int // per client
+	search         property.Search
 }
 
-var defaultEffort = effort{hotRowRequests: 1000}
+var defaultEffort = effort{hotRowRequests: 1000, search: property.DefaultSearch}
 
 func hold(t *testing.T, p *txnproto.Protocol, e effort) {
 	level, err := history.ParseLevel(p.Promise)
@@ -209,6 +213,8 @@ func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
 			err := c.runGuarded()
 			if errors.As(err, new(warning)) {
 				t.Logf("WARNING: %v", err)
+			} else if errors.As(err, new(notExercised)) {
+				t.Logf("not exercised: %v", err)
 			} else if err != nil {
 				failures = append(failures, newFailure(c, t.Name(), err))
 				if testing.Verbose() {
@@ -249,10 +255,10 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 		add(propertyConflicts, "no contention"+on, func() error { return undisturbed(p, shards) })
 		add(propertyAlone, "read your writes"+on, func() error { return ownWrites(p, shards) })
 	}
-	if !p.Sequenced && protofile.Recovers(p.Name) { // A sequenced transaction is never in doubt.
-		add(propertyRecovery, "in-doubt transaction at leader change", func() error { return inDoubt(p, level) })
+	x := explorer{p, level}
+	if x.freedoms().LeaderChanges {
+		add(propertyRecovery, "random schedules with leader changes", func() error { return x.search(e.search, true) })
 	}
-	add(propertyRandom, "reads between install and Finish", func() error { return readsBeforeFinish(p, level, true) })
 	add(propertyRelease, "release at the end", func() error { return releases(p) })
 	add(propertyStarvation, "oldest request", func() error { return oldestSurvives(p) })
 	add(propertyRandom, "long run on hot rows", func() error { return hotRows(p, level, e.hotRowRequests) })
@@ -266,11 +272,7 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 			})
 		}
 	}
-	for _, s := range scenarios {
-		add(propertySchedules, fmt.Sprintf("interleavings of %s, %d shards", s.name, s.shards), func() error {
-			return explore(p, level, s.programs, s.shards, scenarioPreemptions, nil)
-		})
-	}
+	add(propertySchedules, "random schedules", func() error { return x.search(e.search, false) })
 	add(propertyCosts, "costs", func() error {
 		err := countsChecks(p)
 		if err != nil && !isBuiltin(p) {
@@ -283,6 +285,11 @@ func checks(p *txnproto.Protocol, level history.Level, e effort) []check {
 
 // warning is a finding that does not fail the suite.
 type warning struct{ error }
+
+// notExercised says why a check has shown nothing, although it has run.
+type notExercised string
+
+func (e notExercised) Error() string { return string(e) }
 
 // anomalyError is a violation of isolation.
 type anomalyError struct{ title, text string }
@@ -371,25 +378,6 @@ func hotRows(p *txnproto.Protocol, level history.Level, requests int) error {
 				return ops{read(k), write(k)}
 			}
 			return ops{{Kind: txnproto.Modify, Key: k, Value: 1}}
-		},
-	})
-	if err == nil {
-		_, err = verify(r.Driver, level)
-	}
-	return err
-}
-
-// readsBeforeFinish has one client write a row on each of two shards, while the others read both. With early,
-// many reads arrive when a write is installed but its branch has not finished; see txnproto.Controller.
-func readsBeforeFinish(p *txnproto.Protocol, level history.Level, early bool) error {
-	r, err := mockhost.RunWorld(mockhost.WorldConfig{
-		Config:  mockhost.Config{Protocol: p, Shards: 2, Keys: keys, Present: present(), Early: early},
-		Clients: 5, Requests: 40,
-		Programs: func(client, _ int) []txnproto.Op {
-			if client == 0 {
-				return ops{write(1), write(2)}
-			}
-			return ops{read(1), read(2)}
 		},
 	})
 	if err == nil {
@@ -511,32 +499,6 @@ func ownWrites(p *txnproto.Protocol, shards int) error {
 		return err
 	}
 	return noneLeft(d, false)
-}
-
-// inDoubt lets a transaction read and prepare on one shard, whose leader then changes.
-// Others overwrite what it has read and see what it has not written yet: unless one of them
-// is refused or waits, there is a cycle. The new leader knows what the first one writes,
-// and has to reckon with its having read anything.
-//
-//	r1(a) w1(b) w1(c) p1 | w2(a) c2 r3(a) r3(c) c3 | c1    a and b on one shard, c on another
-func inDoubt(p *txnproto.Protocol, level history.Level) error {
-	const await = mockhost.AwaitPrepares
-	for _, programs := range [][]ops{
-		{{read(0), write(3), write(1)}, {write(0)}, {read(0), read(1)}},
-		{{scan(0, 1), write(3), write(1)}, {write(0)}, {read(0), read(1)}},
-	} {
-		programs[0] = supported(p, programs[0])
-		plan := []int{0, 0, 0, 0, await, mockhost.NewLeader(0), 1, 1, await, 1, 2, 2, 2, await, 2, await, 2}
-		r := mockhost.Follow(mockhost.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
-		if _, err := verify(r.Driver, level); err != nil {
-			return fmt.Errorf("a new leader must protect prepared transactions; %s\n%w",
-				mockhost.Term(p, "see txnproto.Recoverer", "see the method recover"), err)
-		}
-		if r.Open() > 0 {
-			return fmt.Errorf("%v blocked indefinitely after a leader change\n%s", r.Stuck(), r.Calls(r.Stuck()...))
-		}
-	}
-	return nil
 }
 
 // behind has one transaction hold a row, a second ask for it and a third behind that one. If

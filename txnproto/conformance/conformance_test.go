@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/check/property"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -42,7 +43,7 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 }
 
 // quickEffort keeps the suite cheap. The slow tests run all of it, on every protocol.
-var quickEffort = effort{preemptions: 2, hotRowRequests: 50}
+var quickEffort = effort{preemptions: 2, hotRowRequests: 50, search: property.Search{Schedules: 300, Seed: 1}}
 
 func TestMainProtocolsConform(t *testing.T) {
 	for _, name := range []string{"2pl", "to", "mvto", "occ", "si", "ssi", "postgres"} {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/check/property"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -34,11 +35,11 @@ func mustFail(t *testing.T, p *txnproto.Protocol, name, want string) {
 func TestUnsafeReadShortcutsAreDetected(t *testing.T) {
 	faulty := unsafeBamboos()
 	drops, oneRound, skipsPrepare := faulty[0], faulty[1], faulty[2]
-	mustFail(t, drops, "interleavings of a read-only participant, 2 shards", "isolation check FAILED")
+	mustFail(t, drops, "random schedules", "isolation check FAILED")
 	mustFail(t, oneRound, "interleavings of read skew, 2 shards", "isolation check FAILED")
 	mustFail(t, skipsPrepare, "interleavings of aborted read, 1 shards", "isolation check FAILED")
-	mustFail(t, With(drops, "reads-wound", "true"), "interleavings of a read-only participant, 2 shards", "finish too early")
-	mustFail(t, With(oneRound, "reads-wound", "true"), "interleavings of a reader of a long writer, 2 shards", "finish too early")
+	mustFail(t, With(drops, "reads-wound", "true"), "random schedules", "finish too early")
+	mustFail(t, With(oneRound, "reads-wound", "true"), "random schedules", "finish too early")
 
 	occ := *txnproto.MustProtocol("occ")
 	occ.Reads = txnproto.ReadsFinal
@@ -47,7 +48,7 @@ func TestUnsafeReadShortcutsAreDetected(t *testing.T) {
 
 // decorated is a controller whose Access a test can replace.
 type decorated struct {
-	txnproto.Controller
+	txnproto.Wrapper
 	host   txnproto.Host
 	access func(c *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer
 	reads  int
@@ -58,7 +59,7 @@ func decorate(name string, access func(*decorated, *txnproto.Txn, *txnproto.Op) 
 	sound := txnproto.MustProtocol(name)
 	p := *sound
 	p.New = func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
-		return &decorated{Controller: sound.New(h, params), host: h, access: access}
+		return &decorated{Wrapper: txnproto.Wrapper{Controller: sound.New(h, params)}, host: h, access: access}
 	}
 	return &p
 }
@@ -93,7 +94,7 @@ func TestReadOnlyAnomalyIsDetected(t *testing.T) {
 		}
 		return c.Controller.Access(tx, op)
 	})
-	mustFail(t, p, "interleavings of the read-only anomaly, 1 shards", "with declared read-only transactions")
+	mustFail(t, p, "random schedules", "with declared read-only transactions")
 }
 
 // TestWrongValuesAreDetected: none of these faults changes the order of versions.
@@ -202,10 +203,7 @@ func TestReadBeforeFinishIsDetected(t *testing.T) {
 		}
 		return d.Controller.Access(tx, op)
 	})
-	if err := readsBeforeFinish(p, history.Serializable, false); err != nil {
-		t.Errorf("with writes installed in Finish: %v", err)
-	}
-	err := readsBeforeFinish(p, history.Serializable, true)
+	err := explorer{p, history.Serializable}.search(property.DefaultSearch, false)
 	readInGap := regexp.MustCompile(`now readable\n.* Access\(read \d\) = granted\n(.*\n)*.* Finish\(committed\)`)
 	if err == nil || !readInGap.MatchString(err.Error()) {
 		t.Errorf("want a violation with a read between an installation and Finish, got %v", err)

@@ -13,16 +13,26 @@ import (
 // explore is exploreAs, but says if a failure is due to the shortcuts that p declares for reads.
 func explore(p *txnproto.Protocol, level history.Level, programs []ops, shards, preemptions int, visit visitor) error {
 	err := exploreAs(p, level, programs, shards, preemptions, visit)
-	if err == nil || isPanic(err) || !p.DropReadOnly && p.Reads == txnproto.ReadsAsked {
+	cautious := withoutReadShortcuts(p)
+	if err == nil || isPanic(err) || cautious == nil || exploreAs(cautious, level, programs, shards, preemptions, nil) != nil {
 		return err
+	}
+	return withHint(err, readShortcutHint(p))
+}
+
+// withoutReadShortcuts returns nil if p declares none.
+func withoutReadShortcuts(p *txnproto.Protocol) *txnproto.Protocol {
+	if !p.DropReadOnly && p.Reads == txnproto.ReadsAsked {
+		return nil
 	}
 	cautious := *p
 	cautious.DropReadOnly, cautious.Reads = false, txnproto.ReadsAsked
-	if exploreAs(&cautious, level, programs, shards, preemptions, nil) != nil {
-		return err
-	}
-	return withHint(err, "read-only branches finish too early: this passes "+
-		mockhost.Term(p, "with Protocol.DropReadOnly and Protocol.Reads unset", "without the declaration reads"))
+	return &cautious
+}
+
+func readShortcutHint(p *txnproto.Protocol) string {
+	return "read-only branches finish too early: this passes " +
+		mockhost.Term(p, "with Protocol.DropReadOnly and Protocol.Reads unset", "without the declaration reads")
 }
 
 // withHint puts a line before the description of a failure.
@@ -115,38 +125,4 @@ func exploreAnomaly(p *txnproto.Protocol, level history.Level, a *Anomaly, shard
 		return fmt.Errorf("%q is not in Protocol.Anomalies, but occurs in the schedule %s", a.Name, example)
 	}
 	return nil
-}
-
-// scenario is a set of programs that is too large for all interleavings. It is checked against the
-// guaranteed level only.
-type scenario struct {
-	name     string
-	shards   int // key k is on shard k mod shards
-	programs []ops
-}
-
-// readOnlyAnomaly is from Fekete, O'Neil and O'Neil (2004). The writers alone are serializable.
-//
-//	r1(2) w2(2) c2 r3(1) r3(2) c3 w1(1) c1
-var readOnlyAnomaly = []ops{{read(2), write(1)}, {write(2)}, {read(1), read(2)}}
-
-// indirectRead has T3 miss T1's write but see T2's, which depends on it.
-//
-//	r3(1) w1(1) c1 r2(1) w2(2) c2 r3(2) c3
-var indirectRead = []ops{{write(1)}, {read(1), write(2)}, {read(1), read(2)}}
-
-// scenarioPreemptions lets all other transactions run in the middle of one.
-const scenarioPreemptions = 1
-
-var scenarios = []scenario{
-	{"the read-only anomaly", 1, readOnlyAnomaly},
-	{"the read-only anomaly", 2, readOnlyAnomaly},
-	{"an indirect read", 2, indirectRead},
-	{"write skew of three", 1, []ops{{read(0), write(1)}, {read(1), write(2)}, {read(2), write(0)}}},
-	// T2 and T3 both wait for T1, and only one of them may proceed when it ends.
-	{"two waiters for one row", 1, []ops{{write(1)}, {read(1), read(2)}, {write(1), write(2)}}},
-	// T2 has only read on the shard of key 1, and must hold it while it waits for T1 elsewhere. T1's
-	// second operation is for protocols that release a lock only when the transaction has moved on.
-	{"a read-only participant", 2, []ops{{write(2), read(4), write(1)}, {read(2), read(1), write(0)}}},
-	{"a reader of a long writer", 2, []ops{{write(2), write(0), write(1)}, {read(2), read(1)}}},
 }

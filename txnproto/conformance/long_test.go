@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"testing"
 
+	"interleave/internal/check/property"
 	"interleave/txnproto"
 )
 
@@ -22,4 +23,23 @@ func TestThePreventedNeverOccursSlow(t *testing.T) {
 		transactions = n
 	}
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) { random(t, p, transactions, 1000) })
+}
+
+func TestExplorerHasNoFalseAlarms(t *testing.T) {
+	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
+		for seed := range uint64(20) {
+			all, err := SearchedProperties(p, property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, searched := range all {
+				if searched.Schedules == 0 || searched.Check == nil {
+					continue
+				}
+				if f := searched.Check(); f != nil {
+					t.Fatalf("seed %d: %s\n%s", seed, f.Schedule, f.Text)
+				}
+			}
+		}
+	})
 }

@@ -33,6 +33,13 @@ func (a *Anomaly) property() string { return strings.ReplaceAll(a.Name, " ", "-"
 // Properties returns the checks of [Run], and one of determinism, in groups for the command simulate test. The simple
 // ones come first. It is part of the simulator's implementation.
 func Properties(p *txnproto.Protocol) ([]property.Property, error) {
+	return SearchedProperties(p, property.DefaultSearch)
+}
+
+// SearchedProperties is Properties with another search of random schedules. It is part of the simulator's implementation.
+func SearchedProperties(p *txnproto.Protocol, search property.Search) ([]property.Property, error) {
+	e := defaultEffort
+	e.search = search
 	level, err := history.ParseLevel(p.Promise)
 	if err != nil {
 		return nil, err
@@ -49,16 +56,16 @@ func Properties(p *txnproto.Protocol) ([]property.Property, error) {
 		all = append(all, property.Property{Name: a.property(), Help: help})
 	}
 	all = append(all, []property.Property{
-		{Name: propertySchedules, Help: "longer and three transactions keep the isolation"},
+		{Name: propertySchedules, Help: "no anomaly, endless wait or false deadlock", Schedules: search.Schedules},
 		{Name: propertyConflicts, Help: "transactions on different keys do not conflict"},
 		{Name: propertyWakeups, Help: "a waiter that gives up blocks nobody"},
 		{Name: propertyStarvation, Help: "the oldest request neither dies nor is wounded"},
 		{Name: propertyRandom, Help: "random transactions end, and keep the isolation"},
-		{Name: propertyRecovery, Help: "a new leader protects prepared transactions"},
+		{Name: propertyRecovery, Help: "a new leader protects prepared transactions", Schedules: search.Schedules},
 		{Name: propertyCosts, Help: "each write costs at least one check"},
 		{Name: propertyDeterminism, Help: "the same calls get the same answers"},
 	}...)
-	available := append(checks(p, level, defaultEffort), check{
+	available := append(checks(p, level, e), check{
 		name: "repeated runs", property: propertyDeterminism, random: true, run: func() error { return repeats(p) },
 	})
 	for i := range all {
@@ -129,7 +136,7 @@ func repeats(p *txnproto.Protocol) error {
 
 // describeFailure returns the failure of a check.
 func describeFailure(c check, err error) *property.Failure {
-	f := &property.Failure{Check: c.name, Random: c.random, Warning: errors.As(err, new(warning))}
+	f := &property.Failure{Check: c.name, Random: c.random, Warning: errors.As(err, new(warning)), NotExercised: errors.As(err, new(notExercised))}
 	if bug, ok := errors.AsType[*userbug.Error](err); ok {
 		f.Summary, f.Hang, f.Unrepeatable = bug.Summary, bug.Hang, bug.Unrepeatable
 	}
@@ -141,6 +148,7 @@ func describeFailure(c check, err error) *property.Failure {
 		err = failed.Err // its calls show the steps
 	} else if failed, ok := errors.AsType[*replayError](err); ok {
 		f.Schedule, f.Retry = failed.replay.steps, failed.replay.retry
+		f.OnCluster = failed.replay.onCluster
 	}
 	f.Text = strings.Join(wrap(err.Error()), "\n")
 	if f.Size = len(strings.Fields(f.Schedule)); f.Size == 0 {

@@ -18,8 +18,9 @@ const reportWidth, reportLines = 76, 20
 
 // replay is an input of the command "simulate schedule".
 type replay struct {
-	steps string // "" if the command cannot show the failure
-	retry bool
+	steps     string // "" if the command cannot show the failure
+	retry     bool
+	onCluster bool // steps is a mockhost.Schedule
 }
 
 // replayError is a failure that a schedule shows.
@@ -27,6 +28,8 @@ type replayError struct {
 	replay replay
 	error
 }
+
+func (e *replayError) Unwrap() error { return e.error }
 
 // failure is a check that has failed under go test.
 type failure struct {

@@ -139,7 +139,7 @@ func init() {
 // reportOn returns the report of the small checks on one shard, and of one random mix.
 func reportOn(p *txnproto.Protocol) string {
 	var failures []failure
-	selected := regexp.MustCompile(`^(short|interleavings).*, 1 shards$|^release|^oldest`)
+	selected := regexp.MustCompile(`^(short|interleavings).*, 1 shards$|^release|^oldest|^random schedules$`)
 	all := slices.DeleteFunc(checks(p, history.Serializable, quickEffort), func(c check) bool { return !selected.MatchString(c.name) })
 	for _, c := range all {
 		if err := c.runGuarded(); err != nil {
@@ -300,7 +300,7 @@ func TestWoundWaitWithNewTimestampsStarves(t *testing.T) {
 		return c.Controller.Access(tx, op)
 	})
 	mustFail(t, p, "oldest request", `the reason "wounded"`)
-	if err := oldestSurvives(With(txnproto.MustProtocol("2pl-woundwait"), "timestamp", "attempt")); err != nil {
+	if err := oldestSurvives(With(txnproto.MustProtocol("2pl-woundwait"), "timestamp", "attempt")); !errors.As(err, new(notExercised)) {
 		t.Errorf("with declared timestamps for each attempt: %v", err)
 	}
 }

@@ -32,19 +32,32 @@ var ageConflicts = []ageConflict{
 // Random runs cannot check this, because backoff lets even a starving request through, and many correct protocols
 // make no such promise. The abort reasons WaitDie and Wounded make it: they say that the other transaction was older.
 func oldestSurvives(p *txnproto.Protocol) error {
-	for _, d := range ageConflicts {
-		if err := d.run(p); err != nil {
-			return &replayError{d.replay, err}
+	var byAge, starves bool
+	for _, c := range ageConflicts {
+		oldest, younger, err := c.run(p)
+		if err != nil {
+			return &replayError{c.replay, err}
 		}
+		byAge = byAge || younger == txnproto.WaitDie || younger == txnproto.Wounded
+		starves = starves || oldest != txnproto.NoReason
 	}
-	return nil
+	switch {
+	case starves:
+		return notExercised("it can abort the oldest request again and again")
+	case !byAge:
+		return notExercised("it uses neither wait-die nor wound-wait")
+	default:
+		return nil
+	}
 }
 
-// run repeats the conflict with a new younger request each time, and fails if the oldest request always loses.
-func (c ageConflict) run(p *txnproto.Protocol) error {
+// run repeats the conflict with a new younger request each time, and fails if the oldest request always loses as the
+// younger one. It returns the reasons for which the two were aborted in the last round, if they were.
+func (c ageConflict) run(p *txnproto.Protocol) (ofOldest, ofYounger txnproto.AbortReason, _ error) {
 	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: keys, Present: present()})
 	oldest := d.Begin(1, nil)
 	var firstRound string
+	lostAsYounger := true
 	for round := range starvationRounds {
 		younger := d.Begin(txnproto.RequestID(round+2), nil)
 		if c.retried || round > 0 {
@@ -59,9 +72,9 @@ func (c ageConflict) run(p *txnproto.Protocol) error {
 		d.Start(second, write(1))
 		// Wound-wait with a timestamp for each attempt is a deliberate variant, as in 2pl-woundwait and bamboo.
 		declaredYoung := c.retried && d.Protocol.Draws&txnproto.DrawsBegin != 0
-		lostAsYounger := oldest.Reason == txnproto.WaitDie || oldest.Reason == txnproto.Wounded && !declaredYoung
-		if !lostAsYounger {
-			return nil
+		lostAsYounger = lostAsYounger && (oldest.Reason == txnproto.WaitDie || oldest.Reason == txnproto.Wounded && !declaredYoung)
+		if oldest.Reason == txnproto.NoReason || round == starvationRounds-1 && !lostAsYounger {
+			return oldest.Reason, younger.Reason, nil
 		}
 		if round == 0 {
 			firstRound = d.Calls(oldest.ID, younger.ID)
@@ -72,6 +85,6 @@ func (c ageConflict) run(p *txnproto.Protocol) error {
 	if c.retried {
 		advice = "A retry must keep its age: compare " + mockhost.Term(p, "Txn.FirstTS, not Txn.TS or Txn.ID.", "first_ts, not ts or id.")
 	}
-	return fmt.Errorf("starvation: %d younger requests in a row aborted the oldest one, although the reason %q says that the other transaction is older.\n%s\n%s",
+	return 0, 0, fmt.Errorf("starvation: %d younger requests in a row aborted the oldest one, although the reason %q says that the other transaction is older.\n%s\n%s",
 		starvationRounds, oldest.Reason, advice, firstRound)
 }

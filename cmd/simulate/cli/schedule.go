@@ -13,6 +13,7 @@ import (
 	"interleave/internal/course/render"
 	"interleave/internal/course/run/textbook"
 	"interleave/internal/course/schedule"
+	"interleave/txnproto/conformance"
 	"interleave/workloads/sql"
 )
 
@@ -103,9 +104,12 @@ func printScheduleHelp(c *cobra.Command, _ []string) {
 	fmt.Fprintf(c.OutOrStdout(), "%s.\n\n%s\nFlags:\n%s", c.Short, c.Long, c.LocalFlags().FlagUsagesWrapped(helpWidth))
 }
 
-func (cmd *scheduleCommand) run(_ *cobra.Command, args []string) error {
+func (cmd *scheduleCommand) run(c *cobra.Command, args []string) error {
 	if err := cmd.completeRequest(args); err != nil {
 		return err
+	}
+	if conformance.IsClusterSchedule(cmd.request.Text) {
+		return cmd.replayOnCluster(c)
 	}
 	answer, err := course.Solve(&cmd.request)
 	fmt.Fprint(cmd.env.err, render.Notes(answer, "simulate: "))

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/userbug"
+	"interleave/internal/check/property"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/prototest"
 	"interleave/sim/spec"
@@ -16,19 +17,20 @@ import (
 
 // testCommand implements simulate test.
 type testCommand struct {
-	env    *environment
-	params []string
-	only   string
-	format string
+	env             *environment
+	params          []string
+	only            string
+	format          string
+	schedules, seed int
 }
 
 func newTestCommand(env *environment) *cobra.Command {
-	cmd := &testCommand{env: env, format: "text"}
+	cmd := &testCommand{env: env, format: "text", schedules: property.DefaultSearch.Schedules, seed: int(property.DefaultSearch.Seed)}
 	c := &cobra.Command{
 		Use:   "test FILE | PROTOCOL",
 		Short: "Find the bugs of a protocol, and the schedules that show them",
 		Long: `Test a protocol in a file, which runs with your rights, or a registered one. The
-test tries every interleaving of the textbook anomalies, random transactions and
+test tries every interleaving of the textbook anomalies, random schedules and
 leader changes, checks that the protocol is deterministic, and runs a short
 fuzz. It prints a line for each property, and then the shortest failure with a
 command that replays it. What a file prints is shown only with --only.
@@ -52,6 +54,8 @@ test cannot be run. A skipped property does not fail.`,
 	}
 	c.Flags().StringArrayVar(&cmd.params, "param", nil, "a parameter of the protocol, as `name=value`; may be repeated")
 	textVar(c, &cmd.only, "only", "the name of a property", "check only this `property`")
+	countVar(c, &cmd.schedules, "schedules", 1, 100_000_000, "search this `number` of random schedules, and as many with leader changes")
+	countVar(c, &cmd.seed, "seed", 0, 1_000_000_000, "draw the random schedules from this `seed`")
 	choiceVar(c, &cmd.format, "format", []string{"text", "json"}, "output `format`: text or json")
 	return c
 }
@@ -87,27 +91,36 @@ func (cmd *testCommand) test(c *cobra.Command, name string) (*prototest.Report, 
 	} else if file := fileNamed(name); file != "" {
 		env.note("this tests the registered protocol " + name + ": for your file, name " + file)
 	}
-	protocol, err := spec.ProtocolNamed(name)
+	test, err := newTest(name, cmd.params)
 	if err != nil {
-		return nil, bad(err)
+		return nil, err
 	}
 	status := pool.NewStatus(env.err)
 	defer status.Stop()
-	test := prototest.Test{
-		Protocol: protocol, Params: map[string]string{}, Only: cmd.only,
-		Engine: env.engine, Program: env.program.invocation, Progress: status.Show,
-	}
-	for _, text := range cmd.params {
-		key, value, ok := strings.Cut(text, "=")
-		if !ok {
-			return nil, badf("param: %q is not allowed: want name=value", text)
-		}
-		test.Params[strings.TrimPrefix(key, protocol.Name+".")] = value
-	}
+	test.Only, test.Search = cmd.only, property.Search{Schedules: cmd.schedules, Seed: uint64(cmd.seed)}
+	test.Engine, test.Program = env.engine, env.program.invocation
+	test.Progress = status.Show
 	return test.Run(c.Context(), func(r prototest.Result) {
 		if cmd.format == "text" {
 			_, _ = status.Write(nil) // It erases the progress.
 			env.show(r.Line(styler))
 		}
 	})
+}
+
+// newTest returns the test of a loaded protocol, with the values of --param.
+func newTest(name string, params []string) (*prototest.Test, error) {
+	protocol, err := spec.ProtocolNamed(name)
+	if err != nil {
+		return nil, bad(err)
+	}
+	test := &prototest.Test{Protocol: protocol, Params: map[string]string{}}
+	for _, text := range params {
+		key, value, ok := strings.Cut(text, "=")
+		if !ok {
+			return nil, badf("param: %q is not allowed: want name=value", text)
+		}
+		test.Params[strings.TrimPrefix(key, protocol.Name+".")] = value
+	}
+	return test, nil
 }

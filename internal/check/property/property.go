@@ -8,8 +8,34 @@ type Property struct {
 	Name    string
 	Help    string // a phrase that says what holds if it passes
 	Skipped string // the reason why it does not apply, or ""
+	// Schedules is the number of random schedules that Check tries.
+	Schedules int
 	// Check returns the first failure, or nil. It is nil if the property is skipped.
 	Check func() *Failure
+}
+
+// Search is the size and the seed of a search of random schedules.
+type Search struct {
+	Schedules int // for each property that has a search
+	Seed      uint64
+}
+
+// DefaultSearch takes a few seconds in Python.
+var DefaultSearch = Search{Schedules: 4000, Seed: 1}
+
+// Replay is the execution of a schedule on a cluster.
+type Replay struct {
+	Protocol  string   `json:"protocol"`
+	Isolation string   `json:"isolation"`
+	Steps     []Step   `json:"steps"`
+	Skipped   []string `json:"skipped,omitempty"` // the steps that were impossible at their place
+	Failure   string   `json:"failure,omitempty"`
+}
+
+// Step is one step of a Replay.
+type Step struct {
+	Step  string   `json:"step"`
+	Calls []string `json:"calls,omitempty"`
 }
 
 // Failure is a check that has failed.
@@ -21,6 +47,8 @@ type Failure struct {
 	// Schedule is an input of simulate schedule that shows the failure, or "". Retry says that it needs --retry.
 	Schedule string
 	Retry    bool
+	// OnCluster is set if Schedule has the notation for a cluster, and not that of the textbooks.
+	OnCluster bool
 	// Command repeats the failure of a simulation.
 	Command string
 	// Random is set if the check runs many transactions at random, so that Text has an excerpt of a long run.
@@ -29,15 +57,19 @@ type Failure struct {
 	Size int
 	// Warning is set for a finding that does not fail the suite.
 	Warning bool
+	// NotExercised is set if the check has neither failed nor shown that the property holds. Text says why.
+	NotExercised bool
 	// Hang and Unrepeatable are those of a userbug.Error.
 	Hang, Unrepeatable bool
 }
 
-// Compare puts the failures that have a schedule first and those of random runs last, and otherwise the smaller ones first.
+// Compare puts the failures that have a textbook schedule first, then the other schedules, and those of random runs last, and otherwise the smaller ones first.
 func Compare(a, b *Failure) int {
 	rank := func(f *Failure) int {
 		switch {
-		case f.Schedule != "":
+		case f.Schedule != "" && !f.OnCluster:
+			return -1
+		case f.OnCluster:
 			return 0
 		case !f.Random:
 			return 1

@@ -110,6 +110,12 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 	if err != nil {
 		return replayed, err
 	}
+	for _, each := range []*reports.Result{r, replayed} {
+		if each.Verdict == result.VerdictReplicasDiffer { // The model has no replicas, so this is no fault of it.
+			r.Verdict, r.Why = each.Verdict, each.Why
+			return r, nil
+		}
+	}
 	field, err := firstDifference(r, replayed)
 	if field != "" && len(s.Policies().Extensions(s.Get)) > 0 {
 		// The user's code is the likelier cause, which is proved if either execution does not repeat.

@@ -46,6 +46,7 @@ type Test struct {
 	Protocol *txnproto.Protocol
 	Params   map[string]string
 	Only     string // the name of a property, or "" for all
+	Search   property.Search
 	Engine   pool.Engine
 	Program  suggest.Program
 	Progress func(status string)
@@ -57,12 +58,12 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 	if err != nil {
 		return nil, exit.Bad(err)
 	}
-	properties, err := conformance.Properties(p)
+	properties, err := conformance.SearchedProperties(p, t.Search)
 	if err != nil {
 		return nil, err
 	}
 	r := newReport(p.Name)
-	r.Isolation = p.Promise
+	r.Isolation, r.Seed = p.Promise, t.Search.Seed
 	if properties, err = t.selected(t.withSimulations(ctx, properties, r)); err != nil {
 		return nil, err
 	}
@@ -84,6 +85,9 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 		}
 		if f := result.failure; next.Name == propertyDeterminism && f != nil && !f.Unrepeatable && !r.Passed {
 			result = Result{Name: next.Name, Status: Skipped, Detail: "another failure prevents the check"}
+		}
+		if result.Status == Passed {
+			r.Schedules += next.Schedules
 		}
 		r.add(result)
 		each(result)
@@ -145,10 +149,14 @@ func (t *Test) check(p property.Property) Result {
 	if err := userbug.Watch(hangLimit, func() error { found <- p.Check(); return nil }); err != nil {
 		return t.failed(p.Name, &property.Failure{Text: err.Error(), Hang: true})
 	}
-	if f := <-found; f != nil {
+	switch f := <-found; {
+	case f == nil:
+		return Result{Name: p.Name, Status: Passed, Detail: p.Help}
+	case f.NotExercised:
+		return Result{Name: p.Name, Status: Skipped, Detail: f.Text}
+	default:
 		return t.failed(p.Name, f)
 	}
-	return Result{Name: p.Name, Status: Passed, Detail: p.Help}
 }
 
 func (t *Test) failed(name string, f *property.Failure) Result {

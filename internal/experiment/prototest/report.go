@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/protofile"
+	"interleave/internal/base/units"
 	"interleave/internal/check/property"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -43,6 +44,8 @@ type Report struct {
 	Isolation     string               `json:"isolation,omitempty"` // the level that the protocol guarantees
 	Passed        bool                 `json:"passed"`
 	Properties    []Result             `json:"properties"`
+	Schedules     int                  `json:"schedules,omitempty"` // the random schedules of the properties that have passed
+	Seed          uint64               `json:"seed,omitempty"`      // of those schedules
 }
 
 func newReport(protocol string) *Report {
@@ -89,6 +92,11 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	}
 	if len(failures) == 0 {
 		t.Wrap(style.Good("PASSED")+"  ", fmt.Sprintf("%s passes %s, at the isolation level %s.", r.Protocol, properties(checked), r.Isolation))
+		if r.Schedules > 0 {
+			t.Wrap("", "This is not a proof: it tried "+units.Quantity(uint64(r.Schedules), "random schedule", "random schedules")+". --schedules tries more.")
+		} else {
+			t.Line("This is not a proof.")
+		}
 		return t.String()
 	}
 	// If the protocol does not repeat itself, neither do its other failures.
@@ -111,9 +119,4 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	return t.String()
 }
 
-func properties(n int) string {
-	if n == 1 {
-		return "1 property"
-	}
-	return fmt.Sprint(n, " properties")
-}
+func properties(n int) string { return units.Quantity(uint64(n), "property", "properties") }

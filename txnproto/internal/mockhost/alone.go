@@ -98,21 +98,7 @@ func (d *Driver) Row(k txnproto.Key) txnproto.Row { return d.ShardOf(k).store.Ge
 // Start has a run one operation, after what its protocol wants before the first, and
 // returns when nothing more happens at this moment: a may wait then, or have been aborted.
 func (d *Driver) Start(a *Attempt, op txnproto.Op) {
-	type step struct {
-		op txnproto.Op
-		at *Shard
-	}
-	var steps []step
-	ops := []txnproto.Op{op}
-	if d.claim(a, ops) {
-		steps = append(steps, step{txnproto.Op{Kind: txnproto.Sequence}, d.home(a, ops)})
-	}
-	for _, l := range d.lockSet(ops) {
-		steps = append(steps, step{l.Op, d.Shards[l.Shard]})
-	}
-	for _, s := range d.shardsFor(&op) {
-		steps = append(steps, step{op, s})
-	}
+	steps := append(d.preliminaries(a, []txnproto.Op{op}), d.requestsOf(op)...)
 	told := func(txnproto.AbortReason) { d.GiveUp(a) }
 	var next func(txnproto.Answer)
 	next = func(v txnproto.Answer) {

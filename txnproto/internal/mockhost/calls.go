@@ -112,7 +112,7 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 	for i := range d.callLog {
 		switch c := &d.callLog[i]; {
 		case c.kind == callNewLeader && last > 0:
-			lines = append(lines, fmt.Sprintf("  %v %v", c.shard, c))
+			lines = append(lines, "  "+d.describeCall(c))
 		case c.kind == callInstall && d.finishFollows(i):
 		case slices.Contains(txns, c.txn):
 			lines = append(lines, "  "+d.describeCall(c))
@@ -127,6 +127,9 @@ func (d *Driver) Calls(txns ...txnproto.TxnID) string {
 }
 
 func (d *Driver) describeCall(c *loggedCall) string {
+	if c.kind == callNewLeader {
+		return fmt.Sprint(c.shard, " ", c)
+	}
 	return fmt.Sprintf("%v %v %s", c.shard, c.txn, Term(d.Protocol, c.String(), c.inFile()))
 }
 

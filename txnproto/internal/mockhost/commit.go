@@ -18,16 +18,20 @@ func (d *Driver) declare(a *Attempt, ops []txnproto.Op) {
 // prepare, for which the caller must call leave. Those that remain in a.participants must prepare.
 func (d *Driver) beginCommit(a *Attempt) (leaving []*Shard) {
 	ids := a.participants()
+	writes := func(id txnproto.ShardID) bool { return slices.Contains(a.buffered, id) || a.branches[id].wrote }
 	skips := func(id txnproto.ShardID) bool {
 		b := a.branches[id]
-		return !b.wrote && !b.locked && commitpath.SkipsReader(d.Protocol, b.tx.ReadsFinal)
+		return !writes(id) && !b.locked && commitpath.SkipsReader(d.Protocol, b.tx.ReadsFinal)
 	}
-	if !slices.ContainsFunc(ids, func(id txnproto.ShardID) bool { return a.branches[id].wrote }) {
+	if !slices.ContainsFunc(ids, writes) {
 		voters := slices.DeleteFunc(slices.Clone(ids), skips)
 		a.path = commitpath.ReadOnly(d.Protocol, len(voters), a.ReadOnly)
 	}
 	for _, id := range ids {
 		b := a.branches[id]
+		if b == nil { // Its buffered writes will open it.
+			continue
+		}
 		a.readsAt = max(a.readsAt, b.tx.ReadsAt)
 		if a.path == commitpath.Local || skips(id) {
 			b.left = true

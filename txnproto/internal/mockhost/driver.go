@@ -69,6 +69,11 @@ type Driver struct {
 	callLog []loggedCall
 	run     event.HandlerID
 	arrived map[[2]txnproto.ShardID]event.Time
+	rivals  []rivals
+
+	// If holdsMessages is set, the messages between controllers stay in held, in order, until an Execution delivers them.
+	holdsMessages bool
+	held          []heldMessage
 }
 
 // NewDriver makes a driver. It panics on parameters that the protocol does not take.
@@ -162,8 +167,9 @@ type Attempt struct {
 	From     []*Attempt // whose exposed writes it has read, as long as these were undecided
 	Exposed  []ReadOf   // versions that others have read so
 
-	path    commitpath.Path
-	readsAt txnproto.Timestamp // the latest Txn.ReadsAt of its branches
+	buffered []txnproto.ShardID // the shards of the writes that it sends with its commit
+	path     commitpath.Path
+	readsAt  txnproto.Timestamp // the latest Txn.ReadsAt of its branches
 
 	// For CheckValues.
 	accesses  []rowAccess
@@ -239,11 +245,11 @@ func (d *Driver) clockTS(off time.Duration) txnproto.Timestamp {
 	return txnproto.Timestamp(d.Loop.Now().Add(off)+1) << idBits
 }
 
-// participants returns the shards where the attempt has a branch that it has not left.
+// participants returns the shards where the attempt has a branch that it has not left, or will open one for its writes.
 func (a *Attempt) participants() []txnproto.ShardID {
 	var ids []txnproto.ShardID
 	for i, b := range a.branches {
-		if b != nil && !b.left {
+		if b != nil && !b.left || slices.Contains(a.buffered, txnproto.ShardID(i)) {
 			ids = append(ids, txnproto.ShardID(i))
 		}
 	}
@@ -513,6 +519,7 @@ func (s *Shard) answer(b *branch, v txnproto.Answer) {
 		case oneRound, len(b.tx.Puts) == 0 && s.d.Protocol.DropReadOnly:
 			s.end(b, txnproto.Committed)
 		default:
+			s.noteRivals(b)
 			s.prepared = append(s.prepared, b)
 		}
 	} else if b.op.Kind == txnproto.Sequence {

@@ -183,14 +183,24 @@ func (s *Shard) Send(to txnproto.ShardID, m *txnproto.PeerMessage) {
 		c.Batch = &txnproto.Batch{}
 		c.Batch.Set(m.Batch)
 	}
-	way := [2]txnproto.ShardID{s.id, to}
-	at := max(s.Now().Add(s.d.latency()), s.d.arrived[way])
-	s.d.arrived[way] = at
 	peer := s.d.Shards[to]
 	term, peerTerm := s.term, peer.term
-	s.d.call(at.Sub(s.Now()), func() {
+	deliver := func() {
 		if s.term == term && peer.term == peerTerm {
 			peer.enter(func() { txnproto.MustAs[txnproto.Messenger](peer.control).Receive(s.id, &c) })
 		}
-	})
+	}
+	if s.d.holdsMessages {
+		s.d.held = append(s.d.held, heldMessage{s.id, to, deliver})
+		return
+	}
+	way := [2]txnproto.ShardID{s.id, to}
+	at := max(s.Now().Add(s.d.latency()), s.d.arrived[way])
+	s.d.arrived[way] = at
+	s.d.call(at.Sub(s.Now()), deliver)
+}
+
+type heldMessage struct {
+	from, to txnproto.ShardID
+	deliver  func()
 }

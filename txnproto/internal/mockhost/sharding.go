@@ -24,6 +24,30 @@ func (d *Driver) shardsFor(op *txnproto.Op) []*Shard {
 	return shards
 }
 
+// A request is an operation on its way to one shard.
+type request struct {
+	op txnproto.Op
+	at *Shard
+}
+
+func (d *Driver) requestsOf(op txnproto.Op) (requests []request) {
+	for _, s := range d.shardsFor(&op) {
+		requests = append(requests, request{op, s})
+	}
+	return requests
+}
+
+// preliminaries returns what the protocol requires before the first operation of a program.
+func (d *Driver) preliminaries(a *Attempt, ops []txnproto.Op) (requests []request) {
+	if d.claim(a, ops) {
+		requests = append(requests, request{txnproto.Op{Kind: txnproto.Sequence}, d.home(a, ops)})
+	}
+	for _, l := range d.lockSet(ops) {
+		requests = append(requests, request{l.Op, d.Shards[l.Shard]})
+	}
+	return requests
+}
+
 // lockSet returns what a program must lock beforehand, under protocols that want that.
 func (d *Driver) lockSet(ops []txnproto.Op) []client.ShardLock {
 	if !d.Protocol.Declares {

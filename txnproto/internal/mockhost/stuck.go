@@ -27,6 +27,9 @@ func (d *Driver) explainStuck(err error) error {
 		}
 	}
 	all := append(orphans, others...)
+	if shards := shardsOfCycle(all); len(shards) > 1 {
+		err = fmt.Errorf("%w\n  a deadlock across the shards %s, of which no controller sees the whole cycle", err, strings.Trim(fmt.Sprint(shards), "[]"))
+	}
 	var involved []txnproto.TxnID
 	for _, w := range all[:min(most, len(all))] {
 		err = fmt.Errorf("%w\n  %s", err, w.describe(d.Protocol))
@@ -41,12 +44,29 @@ func (d *Driver) explainStuck(err error) error {
 // stuckBranch is a waiting branch, with the blockers that the controller has named in its latest Host.Blocked.
 type stuckBranch struct {
 	txn         txnproto.TxnID
+	shard       txnproto.ShardID
 	key         txnproto.Key
 	live, ended []txnproto.TxnID
 }
 
+// shardsOfCycle returns the shards on which the members of the first cycle wait.
+func shardsOfCycle(stuck []stuckBranch) (shards []txnproto.ShardID) {
+	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}}
+	for _, w := range stuck {
+		g.edges[w.txn] = append(g.edges[w.txn], w.live...)
+	}
+	leads := func(from, to txnproto.TxnID) bool { return g.reaches(from, to, map[txnproto.TxnID]bool{}) }
+	first := slices.IndexFunc(stuck, func(w stuckBranch) bool { return leads(w.txn, w.txn) })
+	for _, w := range stuck {
+		if first >= 0 && leads(w.txn, stuck[first].txn) && leads(stuck[first].txn, w.txn) && !slices.Contains(shards, w.shard) {
+			shards = append(shards, w.shard)
+		}
+	}
+	return shards
+}
+
 func (s *Shard) stuck(b *branch) stuckBranch {
-	w := stuckBranch{txn: b.tx.ID, key: b.blockedKey}
+	w := stuckBranch{txn: b.tx.ID, shard: s.id, key: b.blockedKey}
 	for _, id := range b.blockers {
 		if slices.ContainsFunc(s.slots, func(o *branch) bool { return o != nil && o.tx.ID == id }) {
 			w.live = append(w.live, id)

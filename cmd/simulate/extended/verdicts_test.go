@@ -1,0 +1,91 @@
+//go:build slow
+
+package extended_test
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/prototest"
+)
+
+// withExample is withStarter for one of the examples, or for the starter if the name is "".
+func withExample(t *testing.T, name string, edits ...string) program {
+	p := withStarter(t)
+	if name != "" {
+		text, err := os.ReadFile(examplePath(name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.write("mine.py", string(text))
+	}
+	p.edit("mine.py", edits...)
+	return p
+}
+
+// Each of these bugs needs a freedom of the engine that no textbook schedule has.
+func TestWrongProtocolsFail(t *testing.T) {
+	const earlyRelease = `    def prepare(self, tx):
+        for key in tx.reads - tx.writes:
+            self.queues[key] = [r for r in self.queues[key] if r[0] is not tx]
+        return GRANTED
+    def finish`
+	for _, c := range []struct {
+		name, example, property, message string
+		mostSteps                        int
+		edits                            []string
+	}{
+		{"early release", "", "larger-schedules", "write skew", 9, []string{"    def finish", earlyRelease, "pop(key)", "pop(key, [])"}},
+		{"empty recover", "", "recovery", "a new leader creates", 9, []string{"    def finish", "    def recover(self, tx): pass\n    def finish", "pop(key)", "pop(key, [])"}},
+		{"converging waits", "deadlock_detection", "larger-schedules", "false deadlock", 12, []string{"if blocker not in seen", "if blocker in seen: return [start]\n                if blocker not in seen"}},
+		{"sixteen versions", "multiversion", "larger-schedules", "ValueError", 40, []string{"oldest = self.oldest_ts()", "del versions[:-16]; return"}},
+		{"no cycle", "", "larger-schedules", "false deadlock", 4, []string{`abort("wait-die")`, `abort("deadlock")`}},
+		{"blind writers", "optimistic", "larger-schedules", "unordered writes", 8, []string{"tx.writes & other.keys", "tx.writes & other.reads", `reads="validated"`, `isolation="none"`}},
+		{"local detector", "deadlock_detection", "larger-schedules", "a deadlock across the shards", 6, []string{"self.tell(DETECTOR", "self.tell(self.shard"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := withExample(t, c.example, c.edits...)
+			var report prototest.Report
+			if err := json.Unmarshal([]byte(p.run(1, words("test mine.py --format json --only "+c.property))), &report); err != nil {
+				t.Fatal(err)
+			}
+			got := report.Properties[0]
+			if steps := len(strings.Fields(got.Schedule)) - 1; steps > c.mostSteps || !strings.Contains(got.Detail, c.message) {
+				t.Errorf("got %+v, want %q in at most %d steps", got, c.message, c.mostSteps)
+			}
+			p.run(1, shell.Split(got.Replay)[1:], c.message)
+			p.run(0, words("schedule --protocol 2pl", got.Schedule), "PASSED")
+		})
+	}
+}
+
+func TestLateOperationAfterGarbageCollection(t *testing.T) {
+	withExample(t, "multiversion").run(0, words("run --protocol ./mine.py --distribution uniform --keys 2 --ops 1 --read 0.2 --update 0.8 --clients 8"+
+		" --attempt-timeout 5ms --shards 1 --replication none --loss 0.02 --loss-recovery timeout --warmup 0s --requests 2000"), "checks passed")
+}
+
+func TestUncountedFalseDeadlocksAreUndefined(t *testing.T) {
+	out := withExample(t, "deadlock_detection").run(0, words("run --protocol ./mine.py,2pl --keys 20 --format csv"+brief))
+	if all, unknown := strings.Count(out, ",deadlocks,"), strings.Count(out, ",false_deadlocks,"); all != 2 || unknown != 1 {
+		t.Errorf("%d runs have deadlocks and %d have false_deadlocks, want 2 and 1", all, unknown)
+	}
+}
+
+func TestDivergedReplicasAreNoFaultOfTheModel(t *testing.T) {
+	p := withStarter(t, "if not blockers:", "if True:", `timestamps="per-request", reads="locked", writes="deferrable"`, `isolation="none", reads="final", writes="at-prepare"`)
+	p.run(1, words("test mine.py --only fuzz"), "replicas-differ")
+}
+
+func TestFlagsOfClusterSchedules(t *testing.T) {
+	p := program{t, t.TempDir(), ""}
+	const schedule = "cluster(2): w1(k0) w2(k0) c2"
+	p.run(2, words("schedule", schedule), "want one protocol")
+	p.run(2, words("schedule --protocol 2pl --retry", schedule), "retry: does not apply")
+	p.run(2, words("schedule --protocol spanner", schedule), "is a system")
+	p.run(0, words("schedule --protocol 2pl", schedule), "Not possible at their place: c2")
+	p.run(0, words("schedule --protocol 2pl-nowait --format json", schedule), `"s1 T2 Access(update 0) = abort: no-wait"`)
+	p.run(0, words("test 2pl --only recovery --schedules 50 --seed 3"), "not a proof: it tried 50 random schedules")
+}

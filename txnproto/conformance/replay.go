@@ -1,0 +1,52 @@
+package conformance
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/internal/check/property"
+	"interleave/txnproto"
+	"interleave/txnproto/history"
+	"interleave/txnproto/internal/mockhost"
+)
+
+// IsClusterSchedule reports whether a text is an input of Replay. It is part of the simulator's implementation.
+func IsClusterSchedule(text string) bool { return mockhost.IsSchedule(text) }
+
+// Replay runs a schedule on a cluster, such as the suite prints. The error is that of a schedule that cannot run. It is part
+// of the simulator's implementation.
+func Replay(p *txnproto.Protocol, text string) (*property.Replay, error) {
+	s, err := mockhost.ParseSchedule(text)
+	if err != nil {
+		return nil, err
+	}
+	level, err := history.ParseLevel(p.Promise)
+	if err != nil {
+		return nil, err
+	}
+	x := explorer{p, level}
+	scans := slices.ContainsFunc(s.Steps, func(step mockhost.Step) bool { return step.Op.Kind == txnproto.Scan })
+	switch f := x.freedoms(); {
+	case p.System != nil:
+		return nil, fmt.Errorf("%s is a system with its own commit protocol: want a schedule without cluster(…)", p.Name)
+	case s.Buffered && !f.Buffering:
+		return nil, fmt.Errorf("%s does not allow buffered writes: want a schedule without buffered", p.Name)
+	case s.Has(mockhost.StepLeader) && !f.LeaderChanges:
+		return nil, fmt.Errorf("%s recovers no prepared transactions: want a schedule without leader(…)", p.Name)
+	case scans && !f.Scans:
+		return nil, fmt.Errorf("%s has no method scan: want a schedule without range reads", p.Name)
+	}
+	e, failure := x.replay(s)
+	r := &property.Replay{Protocol: p.Name, Isolation: p.Promise}
+	steps, calls := e.Transcript()
+	for i, step := range steps {
+		r.Steps = append(r.Steps, property.Step{Step: step.String(), Calls: calls[i]})
+	}
+	for _, step := range e.Skipped {
+		r.Skipped = append(r.Skipped, step.String())
+	}
+	if failure != nil {
+		r.Failure = describeFailure(check{}, failure).Text
+	}
+	return r, nil
+}

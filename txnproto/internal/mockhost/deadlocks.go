@@ -1,0 +1,85 @@
+package mockhost
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/txnproto"
+)
+
+// ErrFalseDeadlock is the error of a run in which the victim of a deadlock was on no cycle.
+var ErrFalseDeadlock = errors.New("false deadlock")
+
+// checkDeadlocks requires that each victim of a deadlock was on a cycle of waits.
+//
+// It errs only towards the protocol. A distributed detector sees stale waits, so an edge counts for ever. A controller
+// need not name all blockers, and names none if it aborts the requester, so a request that is not granted at once also has
+// an edge to each open branch that has asked for one of its keys.
+func (d *Driver) checkDeadlocks() error {
+	isVictim := func(c loggedCall) bool { return c.answer == txnproto.Abort(txnproto.Deadlock) }
+	if !slices.ContainsFunc(d.callLog, isVictim) {
+		return nil
+	}
+	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, coarse: d.Protocol.Coarse != nil && d.Protocol.Coarse(d.params) > 0}
+	for _, c := range d.callLog {
+		if g.apply(c); isVictim(c) && !g.reaches(c.txn, c.txn, map[txnproto.TxnID]bool{}) {
+			err := fmt.Errorf("%w: %v is aborted for a deadlock, but is on no cycle of waits: "+
+				"correct the detector, or give another reason, such as no-wait or lock-timeout", ErrFalseDeadlock, c.txn)
+			var all []txnproto.TxnID
+			for _, a := range d.all {
+				all = append(all, a.ID)
+			}
+			return d.withCalls(err, all...)
+		}
+	}
+	return nil
+}
+
+// waitsFor has every wait that the calls so far may have caused.
+type waitsFor struct {
+	edges   map[txnproto.TxnID][]txnproto.TxnID
+	asked   []loggedCall // the operations of the open branches
+	waiting []loggedCall
+	coarse  bool // any two operations on a shard may conflict
+}
+
+func (g *waitsFor) apply(c loggedCall) {
+	sameBranch := func(other loggedCall) bool { return other.txn == c.txn && other.shard == c.shard }
+	switch c.kind {
+	case callAccess, callPrepare:
+		g.waiting = slices.DeleteFunc(g.waiting, sameBranch)
+		if c.kind == callAccess {
+			g.asked = append(g.asked, c)
+			for _, waiter := range g.waiting {
+				g.addConflict(waiter, c)
+			}
+		}
+		if !c.answer.IsGranted() {
+			g.waiting = append(g.waiting, c)
+			for _, other := range g.asked {
+				g.addConflict(c, other)
+			}
+		}
+	case callBlocked:
+		g.edges[c.txn] = append(g.edges[c.txn], txnproto.TxnID(c.arg))
+	case callFinish:
+		g.waiting, g.asked = slices.DeleteFunc(g.waiting, sameBranch), slices.DeleteFunc(g.asked, sameBranch)
+	default:
+	}
+}
+
+func (g *waitsFor) addConflict(waiter, other loggedCall) {
+	// A prepare, a scan, and an operation on a row that may be absent can lock other keys or gaps.
+	isWide := func(c loggedCall) bool {
+		return c.kind == callPrepare || c.key >= presentKeys || !slices.Contains(rowOps[:4], c.op)
+	}
+	if waiter.txn != other.txn && waiter.shard == other.shard && (waiter.key == other.key || g.coarse || isWide(waiter) || isWide(other)) {
+		g.edges[waiter.txn] = append(g.edges[waiter.txn], other.txn)
+	}
+}
+
+func (g *waitsFor) reaches(from, to txnproto.TxnID, seen map[txnproto.TxnID]bool) bool {
+	seen[from] = true
+	return slices.ContainsFunc(g.edges[from], func(next txnproto.TxnID) bool { return next == to || !seen[next] && g.reaches(next, to, seen) })
+}

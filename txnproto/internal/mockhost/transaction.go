@@ -1,0 +1,266 @@
+package mockhost
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/internal/engine/commitpath"
+	"interleave/txnproto"
+)
+
+// transaction is the client and the coordinator of one attempt in an Execution. Its method allows has the engine's rules
+// on the order of steps.
+type transaction struct {
+	e      *Execution
+	number int
+	a      *Attempt // nil until it begins
+	ops    []txnproto.Op
+	next   int           // in ops
+	buffer []txnproto.Op // the writes that are still to be flushed
+
+	busy       bool // an operation has not been granted, and will not be if the attempt has aborted
+	committing bool // it has asked to commit
+	told       bool // a shard has finished it at its client's request, so that the client sends no more operations
+	retried    bool
+}
+
+func (t *transaction) aborted() bool { return t.a != nil && t.a.Outcome == txnproto.Aborted }
+
+func (t *transaction) allows(s Step) bool {
+	if t.a == nil {
+		return len(t.ops) > 0 && (s.Kind == StepOp || s.Kind == StepBegin || s.Kind == StepRetry && t.mayRetry(s.Earlier))
+	}
+	b := t.a.branches[s.Shard]
+	switch s.Kind {
+	case StepOp:
+		return t.next < len(t.ops) && !t.busy && (!t.aborted() || t.mayArriveLate())
+	case StepCommit:
+		_, ok := t.nextOfCommit()
+		return ok
+	case StepAbort:
+		return t.mayAbandon() || t.aborted() && !t.isOver()
+	case StepAbandon:
+		return t.mayAbandon()
+	case StepDecide:
+		return t.committing && t.a.Outcome == txnproto.Undecided && t.hasAllVotes()
+	case StepFlush:
+		return t.committing && t.nextWrite(s.Shard) >= 0 && (b.isIdle() || b == nil && !t.aborted())
+	case StepPrepare:
+		return t.committing && t.nextWrite(s.Shard) < 0 && b.isIdle() && !b.left
+	case StepInstall, StepFinish:
+		return b != nil && b.stage != ended && t.mayEnd(s, b)
+	default:
+		return false
+	}
+}
+
+func (b *branch) isIdle() bool { return b != nil && b.stage == running && !b.wait }
+
+func (t *transaction) mayRetry(earlier int) bool {
+	return earlier > 0 && earlier <= len(t.e.txns) && t.e.txns[earlier-1].aborted() && !t.e.txns[earlier-1].retried
+}
+
+// mayArriveLate reports whether the next operation can have been on its way when the attempt aborted.
+func (t *transaction) mayArriveLate() bool { return !t.told && !t.e.Protocol.Sequenced }
+
+// mayAbandon is false for a commit on one shard, which only that shard decides.
+func (t *transaction) mayAbandon() bool {
+	return t.a.Outcome == txnproto.Undecided && !t.e.Protocol.Sequenced && (!t.committing || len(t.a.participants()) > 1 || !t.hasPrepared())
+}
+
+func (t *transaction) hasPrepared() bool {
+	return slices.ContainsFunc(t.a.branches, func(b *branch) bool { return b != nil && !b.left && b.stage != running })
+}
+
+func (t *transaction) isOver() bool {
+	return t.a != nil && t.a.Outcome != txnproto.Undecided && (t.told || !t.aborted()) &&
+		!slices.ContainsFunc(t.a.branches, func(b *branch) bool { return b != nil && b.stage != ended })
+}
+
+func (t *transaction) hasAllVotes() bool {
+	return len(t.buffer) == 0 && !slices.ContainsFunc(t.a.branches, func(b *branch) bool { return b != nil && !b.left && b.stage < prepared })
+}
+
+// mayEnd applies the order of a shard's log: commits are installed in that order, and then finished in it.
+func (t *transaction) mayEnd(s Step, b *branch) bool {
+	if b.left || t.aborted() {
+		return s.Kind == StepFinish
+	}
+	before := t.e.Shards[s.Shard].log
+	if b.logged {
+		before = before[:slices.Index(before, b)]
+	}
+	switch {
+	case t.a.Outcome != txnproto.Committed:
+		return false
+	case s.Kind == StepFinish:
+		return len(before) == 0
+	default:
+		return !b.visible && !slices.ContainsFunc(before, func(other *branch) bool { return !other.visible })
+	}
+}
+
+func (t *transaction) nextWrite(shard txnproto.ShardID) int {
+	return slices.IndexFunc(t.buffer, func(op txnproto.Op) bool { return t.e.ShardOf(op.Key).id == shard })
+}
+
+func (t *transaction) nextOfCommit() (Step, bool) {
+	if !t.committing || t.aborted() {
+		return Step{}, false
+	}
+	for _, kind := range []StepKind{StepFlush, StepPrepare, StepDecide, StepFinish} {
+		for _, shard := range t.e.Shards {
+			if s := (Step{Kind: kind, Txn: t.number, Shard: shard.id}); t.allows(s) {
+				return s, true
+			}
+		}
+	}
+	return Step{}, false
+}
+
+// take REQUIRES that t allows the step.
+func (t *transaction) take(s Step) {
+	if t.a == nil {
+		t.begin(s.Earlier)
+	}
+	shard, b := t.e.Shards[s.Shard], t.a.branches[s.Shard]
+	switch s.Kind {
+	case StepOp:
+		t.issue()
+	case StepCommit:
+		for next, ok := t.nextOfCommit(); ok; next, ok = t.nextOfCommit() {
+			t.take(next)
+		}
+	case StepAbort:
+		t.a.Outcome = txnproto.Aborted
+		for _, each := range t.e.Shards {
+			t.finish(each)
+		}
+	case StepAbandon:
+		t.a.Outcome = txnproto.Aborted
+	case StepDecide:
+		t.decide()
+	case StepFlush:
+		i := t.nextWrite(s.Shard)
+		op := t.buffer[i]
+		t.buffer = slices.Delete(t.buffer, i, i+1)
+		shard.Access(t.a, op, func(txnproto.Answer) {}, func(txnproto.AbortReason) {})
+	case StepPrepare:
+		b.tx.Buffered = t.e.given.Buffered && t.a.path == commitpath.Coordinated
+		shard.Prepare(t.a, func(v txnproto.Answer) { t.onVote(shard, v) })
+	case StepInstall:
+		if !b.logged {
+			shard.LogCommit(t.a)
+		}
+		shard.Install(t.a)
+	case StepFinish:
+		t.finish(shard)
+	default: // It has begun.
+	}
+}
+
+func (t *transaction) begin(earlier int) {
+	if earlier == 0 {
+		t.a = t.e.Begin(txnproto.RequestID(t.e.lastTxn+1), nil)
+	} else {
+		aborted := t.e.txns[earlier-1]
+		aborted.retried = true
+		t.a = t.e.Begin(aborted.a.Request, aborted.a)
+	}
+	t.e.declare(t.a, t.ops)
+}
+
+// issue starts the next operation, after what the protocol requires before the first.
+func (t *transaction) issue() {
+	var requests []request
+	if t.next == 0 {
+		requests = t.e.preliminaries(t.a, t.ops)
+	}
+	op := t.ops[t.next]
+	if t.next++; op.Kind.Writes() {
+		op.Value = txnproto.Value(10*int(t.a.ID) + t.next) // Each write has its own value.
+	}
+	if !t.e.given.Buffered || t.keepInBuffer(&op) {
+		requests = append(requests, t.e.requestsOf(op)...)
+	}
+	t.busy = true
+	t.send(requests)
+}
+
+// keepInBuffer follows the table in txnproto/client/buffered.go. It changes op to what is sent at once, and reports whether
+// anything is.
+func (t *transaction) keepInBuffer(op *txnproto.Op) bool {
+	i, buffered := slices.BinarySearchFunc(t.buffer, op.Key, func(w txnproto.Op, k txnproto.Key) int { return cmp.Compare(w.Key, k) })
+	if !op.Kind.Writes() {
+		return !buffered || op.Kind == txnproto.Scan
+	}
+	if !buffered {
+		t.buffer = slices.Insert(t.buffer, i, *op)
+	}
+	if t.buffer[i] = *op; !op.Kind.Reads() {
+		return false
+	}
+	t.buffer[i].Kind = txnproto.Write
+	op.Kind, op.Value = txnproto.ReadForUpdate, 0
+	return !buffered
+}
+
+// send makes one request after another.
+func (t *transaction) send(requests []request) {
+	if len(requests) == 0 {
+		t.onResult()
+		return
+	}
+	r := requests[0]
+	if b := t.a.branches[r.at.id]; b != nil && b.stage == ended {
+		return // The shard has aborted the attempt already.
+	}
+	r.at.Access(t.a, r.op, func(v txnproto.Answer) {
+		if v.IsGranted() && !t.aborted() {
+			t.send(requests[1:])
+		}
+	}, func(txnproto.AbortReason) {})
+}
+
+func (t *transaction) onResult() {
+	ahead := t.ops[t.next:]
+	t.e.grown(t.a, &t.ops[t.next-1], ahead, func(s *Shard) { s.Shrink(t.a, ahead) })
+	if t.busy = t.aborted(); t.busy || len(ahead) > 0 {
+		return
+	}
+	t.committing = true
+	for _, op := range t.buffer {
+		t.a.buffered = append(t.a.buffered, t.e.ShardOf(op.Key).id)
+	}
+	t.e.beginCommit(t.a)
+}
+
+// onVote decides a commit on one shard at once, because its prepare and its decision are one entry of the log.
+func (t *transaction) onVote(shard *Shard, v txnproto.Answer) {
+	if !v.IsGranted() || t.aborted() || len(t.a.participants()) > 1 {
+		return
+	}
+	if t.decide(); !t.aborted() && t.a.branches[shard.id].stage != ended {
+		shard.LogCommit(t.a)
+	}
+}
+
+func (t *transaction) decide() {
+	if reason := t.e.judge(t.a); reason != txnproto.NoReason {
+		t.a.Outcome, t.a.Reason = txnproto.Aborted, reason
+		return
+	}
+	t.e.decide(t.a)
+}
+
+func (t *transaction) finish(shard *Shard) {
+	if t.aborted() && !t.told {
+		t.told = true
+		t.e.forgo(t.a)
+	}
+	if b := t.a.branches[shard.id]; b != nil && b.left {
+		shard.leave(t.a)
+	} else {
+		shard.Finish(t.a, t.a.Outcome)
+	}
+}
