@@ -78,15 +78,30 @@ type forgetful struct{ txnproto.Wrapper }
 
 func (forgetful) Recover(*txnproto.Txn) {}
 
-func TestEmptyRecoverFails(t *testing.T) {
-	sound, p := waitDieWith(noBug), waitDieWith(noBug)
-	p.New = func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
-		return forgetful{txnproto.Wrapper{Controller: sound.New(h, params)}}
+// firstLeader hides from a controller that timestamps were drawn before it.
+type firstLeader struct{ txnproto.Host }
+
+func (firstLeader) NewestTS() txnproto.Timestamp { return 0 }
+
+// badRecoveries lose the locks of prepared transactions, and the timestamps of keys.
+func badRecoveries() []*txnproto.Protocol {
+	locking, ordering := waitDieWith(noBug), *txnproto.MustProtocol("to")
+	locking.New = func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
+		return forgetful{txnproto.Wrapper{Controller: waitDieWith(noBug).New(h, params)}}
 	}
-	for seed := range uint64(5) {
-		err := explorer{p, history.Serializable}.search(property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}, true)
-		if failed, ok := errors.AsType[*replayError](err); !ok || !strings.Contains(failed.replay.steps, "leader(") {
-			t.Errorf("seed %d: got %v, want a failure with a leader change", seed, err)
+	ordering.New = func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
+		return txnproto.MustProtocol("to").New(firstLeader{h}, params)
+	}
+	return []*txnproto.Protocol{locking, &ordering}
+}
+
+func TestBadRecoveriesFail(t *testing.T) {
+	for _, p := range badRecoveries() {
+		for seed := range uint64(5) {
+			err := explorer{p, history.Serializable}.search(property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}, true)
+			if failed, ok := errors.AsType[*replayError](err); !ok || !strings.Contains(failed.replay.steps, "leader(") {
+				t.Errorf("%s, seed %d: got %v, want a failure with a leader change", p.Name, seed, err)
+			}
 		}
 	}
 }

@@ -26,6 +26,8 @@ type Odds struct {
 	// stall is the number of steps after which the first transaction waits for all others, or 0.
 	stall         int
 	leaderChanges int
+	// atRisk counts the transactions for which a new leader of a shard matters most.
+	atRisk func(*Execution, *Shard) int
 }
 
 const pauseFactor = 1024
@@ -48,8 +50,12 @@ func DrawSchedule(r *rng.Stream, f Freedoms) (Schedule, *Odds) {
 	o.kinds[StepCommit] *= uint64(below(2)) // It leaves no room between the steps of a commit.
 	o.pauseAfter = []StepKind{StepOp, StepOp, StepPrepare, StepDecide, StepInstall, StepFinish}[below(6)]
 	if f.LeaderChanges {
-		o.pauseAfter = []StepKind{o.pauseAfter, StepPrepare, StepDecide}[below(3)]
-		o.leaderChanges = 1 + below(2)
+		o.leaderChanges = 1 + below(3)
+		if below(2) == 0 {
+			o.atRisk, o.pauseAfter = inDoubt, []StepKind{o.pauseAfter, StepPrepare, StepDecide}[below(3)]
+		} else {
+			o.atRisk, o.pauseAfter = overtaken, []StepKind{StepOp, StepBegin}[below(2)]
+		}
 	}
 	switch below(largeEvery) {
 	case 0:
@@ -163,7 +169,7 @@ func (o *Odds) appendOptions(options []option, e *Execution) []option {
 	for _, shard := range e.Shards {
 		// The odds follow those of the other steps, so that a leader can change at any point, and most often with work to recover.
 		if o.leaderChanges > 0 && sum > 0 {
-			sum += sum * uint64(1+40*inDoubt(shard)) / 100
+			sum += sum * uint64(1+40*o.atRisk(e, shard)) / 100
 			options = append(options, option{Step{Kind: StepLeader, Shard: shard.id}, sum})
 		}
 	}
@@ -171,10 +177,26 @@ func (o *Odds) appendOptions(options []option, e *Execution) []option {
 }
 
 // inDoubt counts the writers that a new leader would have to recover, and that can still commit then.
-func inDoubt(s *Shard) (n int) {
+func inDoubt(_ *Execution, s *Shard) (n int) {
 	for _, b := range s.prepared {
 		outcome := b.attempt.Outcome
 		if !b.logged && len(b.tx.Puts) > 0 && (outcome == txnproto.Committed || outcome == txnproto.Undecided && s.d.Protocol.DropReadOnly) {
+			n++
+		}
+	}
+	return n
+}
+
+// overtaken counts the transactions that have yet to reach a shard on which a younger one has committed. A new leader does not
+// know what that one has read.
+func overtaken(e *Execution, s *Shard) (n int) {
+	for _, t := range e.txns {
+		if t.a == nil || t.a.Outcome != txnproto.Undecided || t.a.branches[s.id] != nil {
+			continue
+		}
+		isHere := func(op txnproto.Op) bool { return e.ShardOf(op.Key) == s }
+		isYounger := func(a *Attempt) bool { return a.ID > t.a.ID && a.branches[s.id] != nil }
+		if slices.ContainsFunc(t.ops, isHere) && slices.ContainsFunc(e.History, isYounger) {
 			n++
 		}
 	}
