@@ -91,12 +91,15 @@ func TestEditsOfWhatPythonLoads(t *testing.T) {
 		{"working directory", "from cfg import DIE", "cfg.py", ".", true},
 		{"runpy", "import runpy; DIE = runpy.run_path(here + '/cfg.py')['DIE']", "src/cfg.py", "", true},
 		{"data", "DIE = '1' in open(here + '/cfg.json').read()", "src/cfg.json", "", true},
+		{"line endings", "DIE = open(here + '/cfg.json', 'rb').read() != b'DIE = 0\\r\\n'", "src/cfg.json", "", true},
+		{"saved again", "text = open('cfg').read(); open('cfg', 'w').write(text); DIE = '1' in text", "cfg", "", false},
+		{"appendable", "f = open('cfg', 'a+'); f.seek(0); DIE = '1' in f.read()", "cfg", "", false},
 		{"data elsewhere", "DIE = '1' in open('cfg.json').read()", "cfg.json", "", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Setenv("PYTHONPATH", c.pythonPath)
 			p := starterAt(t, "src/mine.py", "from interleave", "import os, sys; here = os.path.dirname(__file__)\n"+c.top+"\nfrom interleave", "if any(", "if DIE or any(")
-			p.put(c.file, "DIE = 0\n")
+			p.put(c.file, "DIE = 0\r\n")
 			if err := exec.Command("python3", "-m", "py_compile", filepath.Join(p.dir, c.file)).Run(); err != nil {
 				t.Fatal(err)
 			}

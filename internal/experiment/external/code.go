@@ -84,7 +84,6 @@ func (c *code) addDeclared(d *declaration, modules []module) error {
 			return fmt.Errorf("data: %w", err)
 		}
 		if utf8.Valid(content) && !slices.Contains(content, 0) && len(content) <= maxKeptBytes {
-			content = []byte(withoutCarriageReturns(content))
 			c.keepIfBelow(file, string(content))
 		}
 		c.data = append(c.data, fmt.Sprintf("%x", sha256.Sum256(content)))

@@ -46,6 +46,8 @@ class Loader:
         self.installed = tuple(p for p in prefixes if not paths[0].startswith(p))
         self.modules: list[str] = []  # the names of the user's own
         self.known = set(paths)  # the files that need no further report
+        self.missing: set[str] = set()  # at the start, so that creating one changes the hash
+        self.written: set[str] = set()
         self.read: dict[str, None] | None = {}  # the others, in order; None once declared
         self.ignore_bytecode()
         self.protect_imports()
@@ -103,8 +105,12 @@ class Loader:
         path = os.path.abspath(os.fsdecode(args[0]))
         if path in self.known or self.is_installed(path):
             return
-        if args[2] & (os.O_WRONLY | os.O_CREAT):  # It is an output, such as a log.
-            self.known.add(path)
+        flags = args[2]
+        if flags & (os.O_WRONLY | os.O_RDWR):
+            self.written.add(path)
+        if flags & (os.O_TRUNC | os.O_EXCL) and path not in (self.read or ()):
+            self.known.add(path)  # Its former contents cannot matter.
+        if flags & os.O_WRONLY or path in self.known or os.path.isdir(path):
             return
         frame: FrameType | None = sys._getframe()
         while frame and frame.f_code.co_name != "<module>":
@@ -113,7 +119,7 @@ class Loader:
             return  # A package is being imported, and reads its configuration.
         if self.read is not None:
             self.read[path] = None
-        elif os.path.isfile(path):
+        elif os.path.isfile(path) or not (os.path.exists(path) or path in self.missing):
             self.report("data", path)
 
     def declare_files(self) -> None:
@@ -130,7 +136,10 @@ class Loader:
                 self.report("module " + name.replace(".", "/") + suffix, path)
             elif path.endswith((".so", ".pyd")):  # The system's loader has opened it.
                 read[path] = None
-        data = [path for path in read if path not in self.known and os.path.isfile(path)]
+        self.missing = {path for path in read if not os.path.exists(path)}
+        # A file that the protocol changes has no stable hash, and counts as read after the start.
+        left_out = self.known | self.written
+        data = [path for path in read if path not in left_out and os.path.isfile(path)]
         for path in data[:MAX_DATA_FILES]:
             self.report("data", path)
 
