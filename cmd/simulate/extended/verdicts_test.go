@@ -85,7 +85,9 @@ func TestFlagsOfClusterSchedules(t *testing.T) {
 	p.run(2, words("schedule", schedule), "want one protocol")
 	p.run(2, words("schedule --protocol 2pl --retry", schedule), "retry: does not apply")
 	p.run(2, words("schedule --protocol spanner", schedule), "is a system")
-	p.run(0, words("schedule --protocol 2pl", schedule), "Not possible at their place: c2")
+	if out := p.run(0, words("schedule --protocol 2pl", schedule), "Not possible at their place: c2"); !strings.Contains(out, "\nw1(k0)          s1 T1 Access") {
+		t.Errorf("the calls are not aligned:\n%s", out)
+	}
 	p.run(0, words("schedule --protocol 2pl-nowait --format json", schedule), `"s1 T2 Access(update 0) = abort: no-wait"`)
 	p.run(0, words("test 2pl --only recovery --schedules 50 --seed 3"), "not a proof: it tried 50 random schedules")
 }
