@@ -192,12 +192,10 @@ func TestHintsInPython(t *testing.T) {
 		{"from interleave", "import sys, time; time.sleep(getattr(sys, 'pause', 0)); sys.pause = 60\nfrom interleave", "run again for each shard, and took over 5s"},
 		{"return wait(blockers)", "breakpoint()", "use print, and replay the case with simulate schedule mine.py:32"},
 		{"return wait(blockers)", "import pdb; pdb.set_trace()", "a debugger cannot run here"},
-		{"return wait(blockers)", "return abort('wound-wait')", `did you mean "wounded"?`},
 	} {
-		if all, _ := withStarter(t, c[0], c[1]).output(1, words("schedule --protocol mine.py b1 w2(x) w1(x)"), c[2]); strings.Contains(all, "does not return") {
-			t.Errorf("the trace misleads:\n%s", all)
-		}
+		withStarter(t, c[0], c[1]).run(1, words("schedule --protocol mine.py b1 w2(x) w1(x)"), c[2])
 	}
+	withStarter(t, `"wait-die"`, `"wound-wait"`).run(1, words("test mine.py --only dirty-write"), `did you mean "wounded"?`, "access(update 2) fails")
 }
 
 func TestEscapeCharacters(t *testing.T) {
