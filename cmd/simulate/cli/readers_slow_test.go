@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -48,6 +49,11 @@ var refusals = []string{
 	"commit cannot be used with protocol foundationdb", // A CSV file lacks the version that ignored this setting.
 	"want measurements, or the output of simulate",     // calibrate takes csv-wide, and says so for the other CSV formats.
 }
+
+var (
+	ofProtocolFile = regexp.MustCompile(`\d/(protocols/|python-out)`)
+	needsCode      = regexp.MustCompile(`only the command line can name code to execute|"protocol" has 1 unknown protocol`)
+)
 
 func TestEveryStoredFileReachesEveryReader(t *testing.T) {
 	for name, in := range fileInputs { // order: each is checked alone
@@ -110,6 +116,8 @@ func readEverywhere(t *testing.T, path string) int {
 		}
 		out, errs, code := command(engine, "", args...)
 		understood := slices.ContainsFunc(refusals, func(text string) bool { return strings.Contains(oneLine(out+errs), text) })
+		// Nothing can repeat the runs of a protocol in a file without its code. TestReleasedProtocolFiles supplies that.
+		understood = understood || ofProtocolFile.MatchString(t.Name()+" "+path) && needsCode.MatchString(oneLine(errs))
 		if code != exitOK && !started.Load() && !understood {
 			t.Errorf("%s: %s: exit %d: %.400s", path, line, code, oneLine(errs+out))
 		}

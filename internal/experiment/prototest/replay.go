@@ -34,7 +34,7 @@ func (r Replay) Text(style layout.Styler) string {
 		if i > 0 && step.Calls == nil && step.Step == r.Steps[i-1].Step {
 			continue // A timer can repeat thousands of times.
 		}
-		t.Line(strings.TrimSpace(layout.Pad(step.Step, stepWidth)+strings.Join(step.Calls, "\n"+layout.Pad("", stepWidth))))
+		t.Line(strings.TrimSpace(layout.Pad(step.Step, stepWidth) + strings.Join(step.Calls, "\n"+layout.Pad("", stepWidth))))
 	}
 	t.Line("")
 	if r.Skipped != nil {
