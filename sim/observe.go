@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/execmode"
@@ -71,6 +72,7 @@ func (r *run) observeProtocol() diagnosis.Protocol {
 		AvoidsReplication: r.spec.Avoids(txnproto.CostReplication),
 		Server:            innodbserver.Describe(p, r.params),
 		AssumedLatches:    p.Latches == nil && r.cluster.Config().Latch > 0,
+		UndeclaredReads:   r.undeclaredReads(),
 		LostMethods:       nodes.LostMethods(r.cluster),
 		Departures:        r.departures(),
 	}
@@ -81,6 +83,20 @@ func (r *run) observeProtocol() diagnosis.Protocol {
 		o.Server = message.Text(w.Server())
 	}
 	return o
+}
+
+// undeclaredReads returns diagnosis.Protocol.UndeclaredReads.
+func (r *run) undeclaredReads() float64 {
+	p := r.protocol
+	_, inModule := registry.Extended(registry.Protocol, p.Name)
+	isUsers := inModule || protofile.Named(p.Name) != nil
+	declares := p.Reads != txnproto.ReadsAsked || p.DropReadOnly
+	cannotDeclare := p.System != nil || p.Sequenced || p.Exposes()
+	if !isUsers || declares || cannotDeclare || r.ledger == nil {
+		return 0
+	}
+	demand := r.ledger.Demand()
+	return float64(demand.ReadOnlyCommits) / float64(max(1, demand.ReadOnlyCommits+demand.WriteCommits))
 }
 
 // departures returns the differences between the protocol and its published design that affected this run.

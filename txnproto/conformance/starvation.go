@@ -3,6 +3,7 @@ package conformance
 import (
 	"fmt"
 
+	"interleave/internal/base/protofile"
 	"interleave/txnproto"
 	"interleave/txnproto/internal/mockhost"
 )
@@ -71,7 +72,7 @@ func (c ageConflict) run(p *txnproto.Protocol) (ofOldest, ofYounger txnproto.Abo
 		d.Start(first, write(1))
 		d.Start(second, write(1))
 		// Wound-wait with a timestamp for each attempt is a deliberate variant, as in 2pl-woundwait and bamboo.
-		declaredYoung := c.retried && d.Protocol.Draws&txnproto.DrawsBegin != 0
+		declaredYoung := c.retried && d.Protocol.Draws&txnproto.DrawsBegin != 0 && !drawsUndeclared(p)
 		lostAsYounger = lostAsYounger && (oldest.Reason == txnproto.WaitDie || oldest.Reason == txnproto.Wounded && !declaredYoung)
 		if oldest.Reason == txnproto.NoReason || round == starvationRounds-1 && !lostAsYounger {
 			return oldest.Reason, younger.Reason, nil
@@ -87,4 +88,9 @@ func (c ageConflict) run(p *txnproto.Protocol) (ofOldest, ofYounger txnproto.Abo
 	}
 	return 0, 0, fmt.Errorf("starvation: %d younger requests in a row aborted the oldest one, although the reason %q says that the other transaction is older.\n%s\n%s",
 		starvationRounds, oldest.Reason, advice, firstRound)
+}
+
+func drawsUndeclared(p *txnproto.Protocol) bool {
+	file := protofile.Named(p.Name)
+	return file != nil && file.UndeclaredTimestamps
 }

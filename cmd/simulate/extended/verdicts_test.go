@@ -43,7 +43,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 		{"converging waits", "deadlock_detection", "larger-schedules", "false deadlock", 12, []string{"if blocker not in seen", "if blocker in seen: return [start]\n                if blocker not in seen"}},
 		{"sixteen versions", "multiversion", "larger-schedules", "ValueError", 40, []string{"oldest = self.oldest_ts()", "del versions[:-16]; return"}},
 		{"no cycle", "", "larger-schedules", "false deadlock", 4, []string{`abort("wait-die")`, `abort("deadlock")`}},
-		{"blind writers", "optimistic", "larger-schedules", "unordered writes", 8, []string{"tx.writes & other.keys", "tx.writes & other.reads", `reads="validated"`, `isolation="none"`}},
+		{"blind writers", "optimistic", "larger-schedules", "unordered writes", 8, []string{"tx.writes & other.keys", "tx.writes & other.reads", `reads="validated"`, `isolation="read-uncommitted"`}},
 		{"local detector", "deadlock_detection", "larger-schedules", "a deadlock across the shards", 6, []string{"self.tell(DETECTOR", "self.tell(self.shard"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -75,7 +75,7 @@ func TestUncountedFalseDeadlocksAreUndefined(t *testing.T) {
 }
 
 func TestDivergedReplicasAreNoFaultOfTheModel(t *testing.T) {
-	p := withStarter(t, "if not blockers:", "if True:", `timestamps="per-request", reads="locked", writes="deferrable"`, `isolation="none", reads="final", writes="at-prepare"`)
+	p := withStarter(t, "if not blockers:", "if True:", starterDeclarations, `isolation="read-uncommitted", reads="final", writes="at-prepare"`)
 	p.run(1, words("test mine.py --only fuzz"), "replicas-differ")
 }
 

@@ -36,6 +36,9 @@ func Diagnose(res *result.Result, o *Observations) {
 	r.noteDepartures()
 }
 
+// minReadOnlyShare is the share of read-only commits from which their path can change a ranking.
+const minReadOnlyShare = 0.1
+
 // noteDepartures notes how the run differs from what a reader would assume. That includes reconnaissance, which
 // published evaluations often omit, and the built-ins that another module has replaced.
 func (r *run) noteDepartures() {
@@ -44,6 +47,9 @@ func (r *run) noteDepartures() {
 	}
 	if r.Protocol.AssumedLatches {
 		r.note(note.AssumedLatches, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(r.result.Resources.LatchedSteps, ", ")})
+	}
+	if share := r.Protocol.UndeclaredReads; share >= minReadOnlyShare {
+		r.note(note.UndeclaredReads, note.Args{Protocol: r.Settings.Protocol, Share: share})
 	}
 	if lost := r.Protocol.LostMethods; lost != nil {
 		r.note(note.LostMethods, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(lost, ", ")})

@@ -78,6 +78,7 @@ type Protocol struct {
 	Epoch             time.Duration   // of the sequencer; 0 if there is none
 	Server            message.Message // the modelled database server, if the protocol can model several
 	AssumedLatches    bool            // the run has latches, and the protocol does not declare when it takes them
+	UndeclaredReads   float64         // the share of read-only commits, if a user's protocol has no read-only optimization
 	LostMethods       []string        // optional methods that the controller hides by embedding another
 	Departures        []Departure     // the differences from the published design that affected this run
 }

@@ -189,6 +189,11 @@ var (
 	AssumedLatches = define("assumed-latches", Warning, func(a fields) message.Message {
 		return message.Sprintf("warning: %s does not declare its latches, so it has those of its family (%v)", a.Protocol, a.Detail)
 	})
+	// UndeclaredReads has the share of read-only commits under a protocol of your own that declares no rule for them.
+	UndeclaredReads = define("undeclared-reads", Remark, func(a fields) message.Message {
+		return message.Sprintf("%s has no declaration for reads, so its read-only transactions (%s of its commits) pay for a full commit; "+
+			"simulate test names the declarations that it passes with", a.Protocol, units.Share(a.Share))
+	})
 	// LostMethods names the optional methods that a controller hides by embedding another.
 	LostMethods = define("lost-methods", Warning, func(a fields) message.Message {
 		return message.Sprintf("warning: %s hides methods of the controller that it embeds (%v); embed txnproto.Wrapper to keep them", a.Protocol, a.Detail)

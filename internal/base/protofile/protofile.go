@@ -38,6 +38,8 @@ type File struct {
 	Sources map[string]string
 	// Scans and Recovers say which of the optional methods it has.
 	Scans, Recovers bool
+	// UndeclaredTimestamps is set if the protocol draws timestamps that it does not declare, because it was found to use them.
+	UndeclaredTimestamps bool
 	// Inherited lets another process register the protocol without executing it.
 	Inherited string
 

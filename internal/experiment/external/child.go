@@ -133,10 +133,14 @@ func strayOutput(line []byte) error {
 // nextLine begins a line below the heading of an error.
 const nextLine = "\n  "
 
-// fail ends the child, and returns the error of this and all later calls.
-func (c *child) fail(heading string, cause error) *userbug.Error {
+func (c *child) end() {
 	release(&c.supervised)
 	c.channel.close()
+}
+
+// fail ends the child, and returns the error of this and all later calls.
+func (c *child) fail(heading string, cause error) *userbug.Error {
+	c.end()
 	c.failure = &userbug.Error{Text: fmt.Sprint(heading, nextLine, cause), Summary: cause.Error()}
 	if bug, ok := errors.AsType[*userbug.Error](cause); ok {
 		c.failure.Summary, c.failure.Hang = cmp.Or(bug.Summary, bug.Text), bug.Hang

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -29,7 +30,10 @@ func TestMain(m *testing.M) {
 
 func actAsChild() int {
 	script, _ := os.ReadFile(stem(os.Args[0]) + ".script")
-	log, _ := os.Create(stem(os.Args[0]) + ".log")
+	log := sync.OnceValue(func() *os.File { // The first request replaces the log of the child that Load has probed.
+		file, _ := os.Create(stem(os.Args[0]) + ".log")
+		return file
+	})
 	rules := strings.Split(string(script), "\n")
 	say := func(reply string) {
 		for line := range strings.SplitSeq(reply, ";") {
@@ -50,7 +54,7 @@ func actAsChild() int {
 	for in := bufio.NewScanner(os.Stdin); in.Scan(); {
 		request := withoutIDAndTime(in.Text())
 		if !strings.HasPrefix(request, "drop") {
-			fmt.Fprintln(log, request)
+			fmt.Fprintln(log(), request)
 		}
 		say(replyTo(request, rules[1:]))
 	}

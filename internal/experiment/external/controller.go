@@ -134,7 +134,7 @@ func (c *controller) ask(b *branch, checks uint64) {
 	case b.op == nil:
 		b.prepared = true
 	default:
-		if c.program.declared.protocol.Versioning.KeepsOld() {
+		if c.program.declared.snapshots {
 			b.op.Snapshot = txnproto.Version(b.tx.TS)
 		}
 		if b.op.Kind.Writes() && b.tx.Put(b.key) == nil {

@@ -75,6 +75,8 @@ type declaration struct {
 	sources  []string                        // below its directory
 	modules  []module
 	data     []string // absolute, or relative to its directory
+
+	snapshots bool // reads see the versions up to their timestamp
 }
 
 func (d *declaration) has(m method) bool { return slices.Contains(d.methods, m) }
@@ -95,11 +97,17 @@ func parseDeclaration(lines []string) (*declaration, error) {
 	}
 	p := &d.protocol
 	p.DropReadOnly = p.Reads == txnproto.ReadsLocked || p.Reads == txnproto.ReadsFinal
-	if p.Versioning.KeepsOld() {
+	d.snapshots = p.Versioning.KeepsOld()
+	if d.snapshots {
 		p.Draws |= txnproto.DrawsBegin
 	}
 	if p.Versioning == txnproto.VersionByCommit {
 		p.Draws |= txnproto.DrawsCommit
+	}
+	// Without isolation, several prepared transactions may write one row. As under the protocol none, the order of their
+	// commits then decides, so that all replicas agree.
+	if p.Promise == history.NoLevel.String() && p.Versioning == txnproto.VersionLatest {
+		p.Versioning = txnproto.VersionByCommit
 	}
 	return d, nil
 }

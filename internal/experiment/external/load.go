@@ -22,6 +22,8 @@ type description struct {
 	Built       string   // the temporary directory with the output of a compiler, or ""
 	Declaration []string // the lines that the child has written first
 	Hash        string
+	// Undeclared has the timestamps that the protocol uses without declaring them. It pays for them all the same.
+	Undeclared txnproto.Draws
 }
 
 // programs are those that this process has registered. The list changes only before the first run.
@@ -41,6 +43,9 @@ func Load(paths []string, output *os.File) (notes []string, err error) {
 		}
 		if p.Name != protofile.PlainName(path) {
 			notes = append(notes, fmt.Sprintf("%s is called %s, because another protocol has its name", path, p.Name))
+		}
+		if p.Undeclared != 0 {
+			notes = append(notes, undeclaredNote(path, p.Undeclared))
 		}
 		if edited := newerThan(path, cppFiles(path)); edited != "" {
 			notes = append(notes, fmt.Sprintf("%s is newer than %s: to use your changes, build it again with %s", edited, path, buildCommand(cppSource(path))))
@@ -106,7 +111,7 @@ func (p *program) load() (err error) {
 	if p.Declaration, err = p.start(); err != nil {
 		return err
 	}
-	return p.register()
+	return p.register(true)
 }
 
 // Inherit registers the protocols of the parent process, which are values of protofile.InheritedFlag. It executes
@@ -118,15 +123,16 @@ func Inherit(inherited []string, output *os.File, polls bool) error {
 			return exit.Badf("%s: %w", protofile.InheritedFlag, err)
 		}
 		p := newProgram(d, output, polls)
-		if err := p.register(); err != nil {
+		if err := p.register(false); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// register reads the declaration and the code, and makes the protocol available.
-func (p *program) register() (err error) {
+// register reads the declaration and the code, and makes the protocol available. If probe is set, it first finds out which
+// timestamps the protocol uses.
+func (p *program) register(probe bool) (err error) {
 	if p.declared, err = parseDeclaration(p.Declaration); err != nil {
 		return userbug.Errorf("%s: %v", p.Path, err)
 	}
@@ -134,17 +140,23 @@ func (p *program) register() (err error) {
 	if err != nil {
 		return err
 	}
+	file := &protofile.File{
+		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources,
+		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover),
+	}
+	protofile.Add(file)
+	protocol := p.declared.protocol
+	protocol.Name, protocol.Family, protocol.Help = p.Name, "from a file", "the protocol in "+filepath.Base(p.Path)
+	protocol.Source, protocol.New = filepath.Base(p.Path), p.newController
+	if probe {
+		p.Undeclared = p.undeclaredTimestamps(protocol)
+	}
+	protocol.Draws |= p.Undeclared
 	inherited, err := json.Marshal(p.description)
 	if err != nil {
 		return err
 	}
-	protofile.Add(&protofile.File{
-		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources, Inherited: string(inherited),
-		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover),
-	})
-	protocol := p.declared.protocol
-	protocol.Name, protocol.Family, protocol.Help = p.Name, "from a file", "the protocol in "+filepath.Base(p.Path)
-	protocol.Source, protocol.New = filepath.Base(p.Path), p.newController
+	file.Inherited, file.UndeclaredTimestamps = string(inherited), p.Undeclared != 0
 	txnproto.Register(&protocol)
 	return nil
 }

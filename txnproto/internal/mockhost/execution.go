@@ -201,3 +201,20 @@ func (e *Execution) Transcript() (steps []Step, calls [][]string) {
 	}
 	return steps, calls
 }
+
+// A Decision is an answer of a controller, or an abort that it has asked for.
+type Decision struct {
+	Txn    int // as in Step
+	Answer txnproto.Answer
+}
+
+// Decisions returns those so far, in order.
+func (e *Execution) Decisions() (all []Decision) {
+	for _, c := range e.callLog {
+		if c.kind == callAccess || c.kind == callPrepare || c.kind == callResolve || c.kind == callKill {
+			i := slices.IndexFunc(e.txns, func(t *transaction) bool { return t.a != nil && t.a.ID == c.txn })
+			all = append(all, Decision{i + 1, c.answer})
+		}
+	}
+	return all
+}

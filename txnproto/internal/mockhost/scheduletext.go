@@ -100,6 +100,15 @@ func ParseSchedule(text string) (Schedule, error) {
 	return s, nil
 }
 
+// MustParseSchedule is ParseSchedule for a constant text.
+func MustParseSchedule(text string) Schedule {
+	s, err := ParseSchedule(text)
+	if err != nil {
+		panic(err)
+	}
+	return s
+}
+
 // parseStep tries each step that has the numbers of a word, so that only Step.String defines the notation.
 func parseStep(word string) (Step, bool) {
 	var n [3]int

@@ -1,0 +1,25 @@
+package conformance
+
+import (
+	"testing"
+
+	"interleave/txnproto"
+)
+
+func TestUsedTimestamps(t *testing.T) {
+	byID := decorate("2pl-waitdie", func(c *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
+		tx.FirstTS = txnproto.Timestamp(tx.ID)
+		return c.Controller.Access(tx, op)
+	})
+	for want, protocols := range map[txnproto.Draws][]*txnproto.Protocol{
+		0:                   {txnproto.MustProtocol("2pl"), txnproto.MustProtocol("2pl-nowait"), txnproto.MustProtocol("occ"), txnproto.MustProtocol("aria"), waitDieWith(resolvesTwice)},
+		txnproto.DrawsFirst: {txnproto.MustProtocol("2pl-waitdie"), txnproto.MustProtocol("2pl-woundwait"), waitDieWith(reversed)},
+		txnproto.DrawsBegin: {txnproto.MustProtocol("to"), txnproto.MustProtocol("mvto"), waitDieWith(newTimestamp), byID},
+	} {
+		for _, p := range protocols {
+			if got := UsedTimestamps(p); got != want {
+				t.Errorf("%s: got %q, want %q", p.Name, got, want)
+			}
+		}
+	}
+}
