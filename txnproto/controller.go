@@ -8,9 +8,9 @@ package txnproto
 // because its client, another shard or Host.Kill may abort it. An Abort answer, returned or
 // resolved, is followed by Finish with Aborted.
 //
-// A branch recovered by a new leader starts out prepared; see Recoverer. With
-// Protocol.Sequenced, a branch may receive only Finish with Aborted, if its attempt
-// predeclared keys on this shard but ended before accessing them.
+// A branch recovered by a new leader starts out prepared; see Recoverer. A branch may
+// receive only Finish with Aborted, if its attempt ends while its first operation waits
+// for a CPU, or under Protocol.Sequenced before it accesses the keys that it has declared.
 type Controller interface {
 	// Access decides whether tx may execute op. After returning Waiting, the controller must
 	// call Host.Resolve for tx exactly once, unless Finish comes first. On Granted, the host

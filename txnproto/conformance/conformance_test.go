@@ -1,15 +1,14 @@
 package conformance
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"interleave/internal/check/property"
 	_ "interleave/internal/testutil/ballast"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/broken"
-	"interleave/txnproto/history"
 
 	_ "interleave/txnproto/protocols"
 )
@@ -43,7 +42,26 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 }
 
 // quickEffort keeps the suite cheap. The slow tests run all of it, on every protocol.
-var quickEffort = effort{preemptions: 2, hotRowRequests: 50, search: property.Search{Schedules: 300, Seed: 1}}
+var quickEffort = property.Search{Schedules: 300, Seed: 1}
+
+func explorerOf(p *txnproto.Protocol, search property.Search) explorer {
+	x, err := newExplorer(p, search)
+	if err != nil {
+		panic(err)
+	}
+	return x
+}
+
+// runCheck runs the check of Run that has a name.
+func runCheck(t *testing.T, p *txnproto.Protocol, name string) error {
+	t.Helper()
+	all := explorerOf(p, property.DefaultSearch).checks()
+	i := slices.IndexFunc(all, func(c check) bool { return c.name == name })
+	if i < 0 {
+		t.Fatalf("there is no check %q", name)
+	}
+	return all[i].run()
+}
 
 func TestMainProtocolsConform(t *testing.T) {
 	for _, name := range []string{"2pl", "to", "mvto", "occ", "si", "ssi", "postgres"} {
@@ -59,20 +77,9 @@ func TestMainProtocolsConform(t *testing.T) {
 func TestBrokenProtocolsDoNotConform(t *testing.T) {
 	for _, name := range broken.Names() {
 		t.Run(name, func(t *testing.T) {
-			p := txnproto.MustProtocol(name)
-			level, err := history.ParseLevel(p.Promise)
-			if err != nil {
-				t.Fatal(err)
+			if explorerOf(txnproto.MustProtocol(name), property.DefaultSearch).passes() {
+				t.Error("it passes")
 			}
-			for seed := range rng.Seed(60) {
-				for mix := range mixes {
-					if err := mixed(p, level, 3, mix, seed*4, 0); err != nil {
-						t.Logf("%s, seed %d: %.200v", mixes[mix].name, seed*4, err)
-						return
-					}
-				}
-			}
-			t.Fatal("it passes")
 		})
 	}
 }

@@ -2,31 +2,20 @@ package conformance
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"interleave/internal/check/property"
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/history"
 	"interleave/txnproto/keymap"
 )
 
 // mustFail requires that Run's check of the given name fails with an error that contains want.
 func mustFail(t *testing.T, p *txnproto.Protocol, name, want string) {
 	t.Helper()
-	level, err := history.ParseLevel(p.Promise)
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := checks(p, level, defaultEffort)
-	i := slices.IndexFunc(all, func(c check) bool { return c.name == name })
-	if i < 0 {
-		t.Fatalf("there is no check %q", name)
-	}
-	if err = all[i].run(); err == nil || !strings.Contains(err.Error(), want) {
+	err := runCheck(t, p, name)
+	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Fatalf("%s: %s: got error %v, want one with %q", p.Name, name, err, want)
 	}
 	t.Logf("%s: %s: %v", p.Name, name, err)
@@ -114,7 +103,7 @@ func TestWrongValuesAreDetected(t *testing.T) {
 		mustFail(t, decorate("2pl-waitdie", func(d *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 			c.tamper(tx, op)
 			return d.Controller.Access(tx, op)
-		}), "short, two hot rows, 1 shards", c.want)
+		}), "single transactions", c.want)
 	}
 
 	p := *txnproto.MustProtocol("bamboo")
@@ -203,7 +192,7 @@ func TestReadBeforeFinishIsDetected(t *testing.T) {
 		}
 		return d.Controller.Access(tx, op)
 	})
-	err := explorer{p, history.Serializable}.search(property.DefaultSearch, false)
+	err := runCheck(t, p, "random schedules")
 	readInGap := regexp.MustCompile(`now readable\n.* Access\(read \d\) = granted\n(.*\n)*.* Finish\(committed\)`)
 	if err == nil || !readInGap.MatchString(err.Error()) {
 		t.Errorf("want a violation with a read between an installation and Finish, got %v", err)

@@ -15,82 +15,206 @@ import (
 	"interleave/txnproto/internal/mockhost"
 )
 
-// explorer searches random schedules with the freedoms that the engine has under a protocol's declarations.
+// An explorer runs schedules with the freedoms that the engine has under a protocol's declarations, and judges them. Its
+// searches return their first failure, shrunk.
 type explorer struct {
-	p     *txnproto.Protocol
-	level history.Level
+	p        *txnproto.Protocol
+	under    *txnproto.Protocol // p under its parameters
+	params   txnproto.Params
+	level    history.Level
+	search   property.Search
+	freedoms mockhost.Freedoms
+	searched *property.Coverage
+
+	// A search sets the following in its copy of the explorer.
+	demands mockhost.Demands
+	// visit, unless nil, sees each execution that has passed.
+	visit func(*mockhost.Execution, *history.Result)
+	// terse leaves a failure as it was found.
+	terse bool
 }
 
-func (x explorer) freedoms() mockhost.Freedoms {
-	params, _ := txnproto.NewParams(x.p.Name, x.p.Params, nil) // The defaults are valid.
-	p := x.p.Under(params)
-	return mockhost.Freedoms{
-		Scans: protofile.Scans(p.Name), Buffering: p.Writes != txnproto.WritesImmediate, ReadOnly: p.TellReadOnly,
-		LeaderChanges: !p.Sequenced && protofile.Recovers(p.Name), // A sequenced transaction is never in doubt.
+func newExplorer(p *txnproto.Protocol, search property.Search) (explorer, error) {
+	level, errLevel := history.ParseLevel(p.Promise)
+	params, errParams := txnproto.NewParams(p.Name, p.Params, nil)
+	if err := cmp.Or(errLevel, errParams); err != nil {
+		return explorer{}, err
 	}
+	return explorer{params: params, level: level, search: search, searched: &property.Coverage{}}.of(p), nil
 }
 
-// search returns the first failure, shrunk.
-func (x explorer) search(s property.Search, leaderChanges bool) error {
-	f := x.freedoms()
-	f.LeaderChanges = leaderChanges
-	random := rng.Seed(s.Seed).Stream(fmt.Sprint("schedules/", leaderChanges))
-	recovered := 0
-	for range s.Schedules {
-		userbug.Beat()
-		programs, odds := mockhost.DrawSchedule(random, f)
-		e := mockhost.NewExecution(x.p, programs)
-		if err := x.judge(e, func() error { return e.RunAtRandom(odds) }); err != nil {
-			return x.explain(e, err)
-		}
-		recovered += e.Recovered
+// of returns the explorer for the same controller with other declarations.
+func (x explorer) of(p *txnproto.Protocol) explorer {
+	x.p, x.under = p, p.Under(x.params)
+	p = x.under
+	x.freedoms = mockhost.Freedoms{
+		Steps: mockhost.AllSteps, Buffering: p.Writes != txnproto.WritesImmediate, ReadOnly: p.TellReadOnly,
+		Pipelining: !p.Sequenced && !p.Declares,
+		Skew:       p.Draws != 0 && !p.Draws.InOrder(),
+		Scans:      protofile.Scans(p.Name), SQL: protofile.Scans(p.Name), WaitClauses: p.WaitClauses,
 	}
-	if leaderChanges && recovered == 0 {
-		return notExercised("no prepared transaction met a new leader")
+	if !protofile.Recovers(p.Name) {
+		return x.withoutLeaderChanges()
 	}
-	return nil
+	return x
 }
 
-// judge executes e with run, and checks it.
-func (x explorer) judge(e *mockhost.Execution, run func() error) error {
-	return guarded(func() error {
-		if err := run(); err != nil {
-			return err
-		}
-		_, err := verify(e.Driver, x.level)
-		return cmp.Or(err, e.CheckWriters())
-	})
+func (x explorer) isCoarse() bool { return x.under.Coarse != nil && x.under.Coarse(x.params) > 0 }
+
+func (x explorer) withoutLeaderChanges() explorer {
+	x.freedoms.Steps = x.freedoms.Steps.Without(mockhost.StepLeader)
+	return x
 }
 
-func (x explorer) replay(s mockhost.Schedule) (*mockhost.Execution, error) {
-	userbug.Beat()
+func (x explorer) demanding(d mockhost.Demands) explorer {
+	x.demands = d
+	return x
+}
+
+// try runs a schedule.
+func (x explorer) try(s mockhost.Schedule) (*mockhost.Execution, error) {
 	e := mockhost.NewExecution(x.p, s)
 	return e, x.judge(e, e.Run)
 }
 
-// maxShrinkSteps limits the steps that all candidates for a smaller failure take together.
-const maxShrinkSteps = 500_000
+// One in so many small schedules is probed for leaks, which takes about half as long again.
+const probeEvery = 4
+
+// random tries so many random schedules of a shape.
+func (x explorer) random(shape mockhost.Shape, count int) error {
+	stream := x.stream(shape)
+	for i := range count {
+		programs, odds := mockhost.DrawSchedule(stream, x.freedoms, shape)
+		e := mockhost.NewExecution(x.p, programs)
+		err := x.judge(e, func() error {
+			if err := e.RunAtRandom(odds); err != nil || !x.demands.Alone || shape == mockhost.Small && i%probeEvery != 0 {
+				return err
+			}
+			return e.Probe()
+		})
+		if x.searched.Schedules++; err != nil {
+			return x.explain(e, err)
+		}
+	}
+	return nil
+}
+
+func (x explorer) stream(shape mockhost.Shape) *rng.Stream {
+	return rng.Seed(x.search.Seed).Stream(fmt.Sprint("schedules/", shape, "/", x.freedoms.Steps))
+}
+
+// errKnown ends an execution that has nothing new to show.
+var errKnown = errors.New("known state")
+
+// exhaust tries every order of the steps of a case, with each of the modes of execution that can change it.
+func (x explorer) exhaust(programs mockhost.Schedule, steps mockhost.StepKinds, aborts bool) error {
+	for _, variant := range x.modes(programs) {
+		orders := &mockhost.Enumeration{Programs: variant, Steps: steps & x.freedoms.Steps, Aborts: aborts}
+		for orders.Next() {
+			e := mockhost.NewExecution(x.p, variant)
+			err := x.judge(e, func() error {
+				switch complete, err := e.RunNext(orders); {
+				case err != nil:
+					return err
+				case !complete:
+					return errKnown
+				case x.demands.Alone:
+					return e.Probe()
+				default:
+					return nil
+				}
+			})
+			if err != nil && !errors.Is(err, errKnown) {
+				return x.explain(e, err)
+			}
+		}
+		x.searched.Cases++
+	}
+	return nil
+}
+
+// modes returns the programs as they are, and with buffered writes and declared read-only transactions where these apply.
+func (x explorer) modes(s mockhost.Schedule) []mockhost.Schedule {
+	writers := map[int]bool{}
+	for _, step := range s.Steps {
+		writers[step.Txn] = writers[step.Txn] || step.Op.Kind.Writes()
+	}
+	all := []mockhost.Schedule{s}
+	if x.freedoms.Buffering && (writers[1] || writers[2]) {
+		all = append(all, s)
+		all[1].Buffered = true
+	}
+	if x.freedoms.ReadOnly && (!writers[1] || !writers[len(writers)]) {
+		for _, mode := range all {
+			mode.ReadOnly = true
+			all = append(all, mode)
+		}
+	}
+	return all
+}
+
+// judge executes e with run, and checks it.
+func (x explorer) judge(e *mockhost.Execution, run func() error) error {
+	userbug.Beat()
+	e.Demands = x.demands
+	err := guarded(func() error {
+		if err := run(); err != nil {
+			return err
+		}
+		if err := e.CheckDeadlocks(); err != nil {
+			return err
+		}
+		res, err := verify(e.Driver, x.level)
+		if err == nil {
+			err = e.CheckWriters()
+		}
+		if err == nil && x.demands.Alone {
+			err = leftover(e.Driver)
+		}
+		if err == nil && x.visit != nil {
+			x.visit(e, res)
+		}
+		return err
+	})
+	if errors.As(err, new(*panicError)) && e.Length() > 0 { // A failure in a file has its calls already.
+		return fmt.Errorf("%w\n%s", err, e.LatestCalls())
+	}
+	return err
+}
+
+// The limits of shrinking. Each failure of a protocol in a file that is no wrong answer also starts its process again.
+const maxShrinkSteps, maxShrinkPanics = 300_000, 30
 
 // explain shrinks a failure, and says which freedoms of the engine it needs.
 func (x explorer) explain(failed *mockhost.Execution, failure error) error {
-	hangs, spent := isHang(failure), 0
-	mockhost.Shrink(failed.Schedule(), func(candidate mockhost.Schedule) bool {
-		if hangs || spent > maxShrinkSteps { // Each repetition of a hang takes seconds.
-			return false
+	if bug, ok := errors.AsType[*userbug.Error](failure); x.terse || ok && bug.Unrepeatable {
+		return failure
+	}
+	x.visit = nil
+	hangs, steps, panics := isHang(failure), 0, 0 // Each repetition of a hang takes seconds.
+	fails := func(candidate mockhost.Schedule) bool {
+		e, err := x.try(candidate)
+		hangs, steps = isHang(err), steps+e.Length()
+		if errors.As(err, new(*userbug.Error)) {
+			panics++
 		}
-		e, err := x.replay(candidate)
-		hangs, spent = isHang(err), spent+e.Length()
 		if err == nil || hangs || classOf(err) != classOf(failure) {
 			return false
 		}
 		failed, failure = e, err
 		return true
-	})
+	}
+	mockhost.Shrink(failed.Schedule(), fails, func() bool { return hangs || steps > maxShrinkSteps || panics > maxShrinkPanics })
 	s := failed.Schedule()
 	if !hangs {
-		for _, hint := range x.hints(s) {
+		for _, hint := range x.hints(s, failure) {
 			failure = fmt.Errorf("%w\n%s", failure, hint)
 		}
+	}
+	// The textbook's notation has a better view, with the state of the protocol, but that judges only these failures.
+	visible := isPanic(failure) || errors.As(failure, new(anomalyError)) || errors.Is(failure, mockhost.ErrStuck)
+	if text := failed.Textbook(); text != "" && visible {
+		return &replayError{replay{steps: text}, failure}
 	}
 	return &replayError{replay{steps: s.String(), onCluster: true}, failure}
 }
@@ -102,13 +226,17 @@ func isHang(err error) bool {
 
 // classOf tells failures apart, so that shrinking does not slip from one bug to another.
 func classOf(err error) int {
-	return slices.Index([]bool{
-		isPanic(err), errors.As(err, new(anomalyError)), errors.Is(err, mockhost.ErrFalseDeadlock), errors.Is(err, mockhost.ErrUnorderedWrites),
-	}, true)
+	classes := []bool{isPanic(err), errors.As(err, new(anomalyError))}
+	for _, class := range []error{
+		mockhost.ErrStuck, mockhost.ErrFalseDeadlock, mockhost.ErrUnorderedWrites, mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrLeak,
+	} {
+		classes = append(classes, errors.Is(err, class))
+	}
+	return slices.Index(classes, true)
 }
 
 // hints explains what is left in a shrunk schedule, beyond the steps of a textbook.
-func (x explorer) hints(s mockhost.Schedule) (hints []string) {
+func (x explorer) hints(s mockhost.Schedule, failure error) (hints []string) {
 	add := func(applies bool, inGo, inFile string) {
 		if applies {
 			hints = append(hints, mockhost.Term(x.p, inGo, cmp.Or(inFile, inGo)))
@@ -117,13 +245,19 @@ func (x explorer) hints(s mockhost.Schedule) (hints []string) {
 	add(s.Shards > 1, "The shards s1, s2, … have the keys in turn, and a controller each.", "")
 	add(s.Buffered, "Writes arrive with the commit, as Protocol.Writes allows, so one shard can prepare before another has seen its writes.",
 		"Writes arrive with the commit, as the declaration writes allows, so one shard can prepare before another has seen its writes.")
+	add(s.Pipelined, "As under --pipeline, a transaction can wait on several shards at once.", "")
 	add(s.ReadOnly, "It fails with declared read-only transactions.", "")
-	add(s.Has(mockhost.StepInstall), "The writes of a prepared transaction can be read before its "+finishOf(x.p)+".", "")
+	add(s.Skewed, "Timestamps come from clocks, so a transaction can begin with an older one than that of the last.", "")
+	add(s.Has(mockhost.StepInstall), "The writes of a prepared transaction can be read before its Finish.",
+		"The writes of a prepared transaction can be read before its finish.")
 	add(s.Has(mockhost.StepLeader), "A new leader has lost all state: see txnproto.Recoverer and Host.NewestTS.",
 		"A new leader has lost all state: see recover, horizon and reset.")
-	if cautious := withoutReadShortcuts(x.p); cautious != nil && !s.Has(mockhost.StepLeader) { // Without them, a new leader aborts more.
-		_, err := explorer{cautious, x.level}.replay(s)
-		add(err == nil, readShortcutHint(x.p), "")
+	declares := x.under.DropReadOnly || x.under.Reads != txnproto.ReadsAsked
+	// Without the shortcuts, a new leader aborts more.
+	if declares && errors.As(failure, new(anomalyError)) && !s.Has(mockhost.StepLeader) {
+		_, err := x.of(declaration{}.applyReads(x.p)).try(s)
+		add(err == nil, "Read-only branches finish too early: this passes with Protocol.DropReadOnly and Protocol.Reads unset.",
+			"Read-only branches finish too early: this passes without the declaration reads.")
 	}
 	return hints
 }

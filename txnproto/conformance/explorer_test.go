@@ -10,7 +10,6 @@ import (
 	"interleave/internal/check/property"
 	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"
 )
 
@@ -18,13 +17,17 @@ import (
 func TestPrintedSchedulesRepeat(t *testing.T) {
 	seen := map[mockhost.StepKind]bool{}
 	for _, name := range []string{"2pl", "2pl-timeout", "2pl-ordered", "ssi", "calvin"} {
-		x, random := explorer{txnproto.MustProtocol(name), history.Serializable}, rng.Seed(1).Stream(name)
-		for range 150 {
-			programs, odds := mockhost.DrawSchedule(random, x.freedoms())
+		x, random := explorerOf(txnproto.MustProtocol(name), quickEffort), rng.Seed(1).Stream(name)
+		for i := range 150 {
+			shape := mockhost.Small
+			if i%30 == 0 {
+				shape = mockhost.Long
+			}
+			programs, odds := mockhost.DrawSchedule(random, x.freedoms, shape)
 			first := mockhost.NewExecution(x.p, programs)
 			errRun := first.RunAtRandom(odds)
 			s, errParse := mockhost.ParseSchedule(first.Schedule().String())
-			second, errReplay := x.replay(s)
+			second, errReplay := x.try(s)
 			steps, calls := first.Transcript()
 			if _, again := second.Transcript(); errors.Join(errRun, errParse, errReplay) != nil || !reflect.DeepEqual(calls, again) {
 				t.Fatalf("%s: %v does not repeat: %v", name, first.Schedule(), errors.Join(errRun, errParse, errReplay))
@@ -46,7 +49,7 @@ func TestOrderOfSteps(t *testing.T) {
 		"cluster(1): w1(k0) w2(k1) prepare1(s1) prepare2(s1) install2(s1) install1(s1) finish2(s1)": "install2(s1) finish2(s1)",
 		"cluster(2,buffered): r1(k0) w1(k1) prepare1(s2) prepare1(s1) flush1(s2) flush1(s1)":        "prepare1(s2) flush1(s1)",
 		"cluster(2): r1(k0) abandon1 r1(k1) r1(k2)":                                                 "r1(k2)",
-		"cluster(1): r1(k0) prepare1(s1) tick retry2(T1) r2(k0)":                                    "prepare1(s1) tick retry2(T1)",
+		"cluster(1): r1(k0) prepare1(s1) tick retry2(T1) r2(k0)":                                    "prepare1(s1) retry2(T1)",
 	} {
 		r, err := Replay(txnproto.MustProtocol("2pl-waitdie"), schedule)
 		if err != nil || r.Failure != "" || strings.Join(r.Skipped, " ") != skipped {
@@ -98,7 +101,7 @@ func badRecoveries() []*txnproto.Protocol {
 func TestBadRecoveriesFail(t *testing.T) {
 	for _, p := range badRecoveries() {
 		for seed := range uint64(5) {
-			err := explorer{p, history.Serializable}.search(property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}, true)
+			err := explorerOf(p, property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}).recovery()
 			if failed, ok := errors.AsType[*replayError](err); !ok || !strings.Contains(failed.replay.steps, "leader(") {
 				t.Errorf("%s, seed %d: got %v, want a failure with a leader change", p.Name, seed, err)
 			}
@@ -115,8 +118,8 @@ func TestStarvationIsClaimedOnlyByAge(t *testing.T) {
 }
 
 var badSchedules = []string{
-	"cluster(0):", "cluster(7):", "cluster(2,fast):", "cluster(1): r1(x)", "cluster(1): r1(k6)", "cluster(1): r2(k0)", "cluster(1): c0",
-	"cluster(1): leader(s0)", "cluster(1): leader(s2)", "cluster(1): r1[k3..k1]", "cluster(1): retry1(T2)", "cluster(1): c99999999999999999999",
+	"cluster(0):", "cluster(7):", "cluster(2,fast):", "cluster(1): r1(x)", "cluster(1): r1(k64)", "cluster(1): r2(k0)", "cluster(1): c0",
+	"cluster(1,buffered): w1(k0) undo1(1)", "cluster(1): r1(k0,nowait,timeout)", "cluster(1): leader(s0)", "cluster(1): leader(s2)", "cluster(1): r1[k3..k1]", "cluster(1): retry1(T2)", "cluster(1): c99999999999999999999",
 }
 
 func FuzzClusterSchedule(f *testing.F) {
@@ -124,6 +127,7 @@ func FuzzClusterSchedule(f *testing.F) {
 		f.Add(text)
 	}
 	f.Add("cluster(2,buffered): r1[k0..k3] rmw1(k1) b2 flush1(s2) prepare1(s2) leader(s2) i2(k4) deliver(s2,s1) abandon2 retry3(T2) d3(k1) tick c1 b4")
+	f.Add("cluster(1): w1(k0) i2(k1,try) u2(k0,try,nowait) w2(k40,timeout) undo2(7) undo1(0) tick")
 	f.Fuzz(func(t *testing.T, text string) {
 		r, err := Replay(txnproto.MustProtocol("2pl"), text)
 		if err == nil && (r.Failure != "" || slices.Contains(badSchedules, text)) {

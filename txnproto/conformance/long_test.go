@@ -3,7 +3,9 @@
 package conformance
 
 import (
+	"errors"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -28,15 +30,14 @@ func TestThePreventedNeverOccursSlow(t *testing.T) {
 func TestExplorerHasNoFalseAlarms(t *testing.T) {
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
 		for seed := range uint64(20) {
-			all, err := SearchedProperties(p, property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed})
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, searched := range all {
-				if searched.Schedules == 0 || searched.Check == nil {
+			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}
+			for _, c := range explorerOf(p, search).checks() {
+				// The other checks draw nothing.
+				if !slices.Contains([]string{propertyAlone, propertySchedules, propertyConflicts, propertyRandom, propertyRecovery}, c.property) {
 					continue
 				}
-				if f := searched.Check(); f != nil {
+				if err := c.runGuarded(); err != nil && !errors.As(err, new(notExercised)) {
+					f := describeFailure(c, err)
 					t.Fatalf("seed %d: %s\n%s", seed, f.Schedule, f.Text)
 				}
 			}

@@ -10,7 +10,6 @@ import (
 
 	"interleave/internal/base/userbug"
 	"interleave/sim/event"
-	"interleave/txnproto/internal/mockhost"
 )
 
 // panicError is a panic during a check: a bug of the controller, or a breach of its contract with the host.
@@ -41,8 +40,6 @@ func guarded(run func() error) (err error) {
 	defer func() {
 		switch v := recover().(type) {
 		case nil:
-		case *mockhost.RunError:
-			err = &mockhost.RunError{Run: v.Run, Err: newPanicError(v.Err)}
 		case *event.HandlerPanic: // Its handlers are those of the mock host.
 			err = newPanicError(v.Value)
 		default:

@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/check/property"
 	"interleave/txnproto"
-	"interleave/txnproto/history"
 )
 
 func propertyOf(t *testing.T, p *txnproto.Protocol, name string) property.Property {
@@ -22,7 +21,7 @@ func propertyOf(t *testing.T, p *txnproto.Protocol, name string) property.Proper
 
 func TestEveryCheckHasAProperty(t *testing.T) {
 	p := waitDieWith(noBug)
-	for _, c := range checks(p, history.Serializable, quickEffort) {
+	for _, c := range explorerOf(p, quickEffort).checks() {
 		if got := propertyOf(t, p, c.property); got.Check == nil {
 			t.Errorf("the property of %q is skipped: %s", c.name, got.Skipped)
 		}

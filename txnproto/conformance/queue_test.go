@@ -117,11 +117,5 @@ func (c *queue) Recover(tx *txnproto.Txn) { c.take(tx, true) }
 // TestTheForgottenAreFound: without this, timers would hide who waits for nobody, as each
 // wait comes to an end in time.
 func TestTheForgottenAreFound(t *testing.T) {
-	for _, shards := range []int{1, 3} {
-		if err := behind(queueProtocol("deaf", true), shards); err == nil {
-			t.Errorf("%d shards: a queue that a timer does not serve passes", shards)
-		} else {
-			t.Log(err)
-		}
-	}
+	mustFail(t, queueProtocol("deaf", true), "cancelled waiter", "lost wakeup")
 }

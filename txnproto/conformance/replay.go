@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/check/property"
 	"interleave/txnproto"
-	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"
 )
 
@@ -20,23 +19,27 @@ func Replay(p *txnproto.Protocol, text string) (*property.Replay, error) {
 	if err != nil {
 		return nil, err
 	}
-	level, err := history.ParseLevel(p.Promise)
+	x, err := newExplorer(p, property.Search{})
 	if err != nil {
 		return nil, err
 	}
-	x := explorer{p, level}
+	x.demands = mockhost.Demands{Alone: true, Disjoint: true, Wakeups: true}
 	scans := slices.ContainsFunc(s.Steps, func(step mockhost.Step) bool { return step.Op.Kind == txnproto.Scan })
-	switch f := x.freedoms(); {
+	switch f := x.freedoms; {
 	case p.System != nil:
 		return nil, fmt.Errorf("%s is a system with its own commit protocol: want a schedule without cluster(…)", p.Name)
 	case s.Buffered && !f.Buffering:
 		return nil, fmt.Errorf("%s does not allow buffered writes: want a schedule without buffered", p.Name)
-	case s.Has(mockhost.StepLeader) && !f.LeaderChanges:
+	case s.Has(mockhost.StepLeader) && !f.Steps.Has(mockhost.StepLeader):
 		return nil, fmt.Errorf("%s recovers no prepared transactions: want a schedule without leader(…)", p.Name)
+	case s.Pipelined && !f.Pipelining:
+		return nil, fmt.Errorf("%s locks in advance: want a schedule without pipelined", p.Name)
+	case s.Skewed && !f.Skew:
+		return nil, fmt.Errorf("%s takes no timestamps from clocks: want a schedule without skewed", p.Name)
 	case scans && !f.Scans:
 		return nil, fmt.Errorf("%s has no method scan: want a schedule without range reads", p.Name)
 	}
-	e, failure := x.replay(s)
+	e, failure := x.try(s)
 	r := &property.Replay{Protocol: p.Name, Isolation: p.Promise}
 	steps, calls := e.Transcript()
 	for i, step := range steps {

@@ -12,7 +12,6 @@ import (
 	"interleave/internal/check/property"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
-	"interleave/txnproto/history"
 	"interleave/txnproto/schedule"
 	"interleave/txnproto/waitlist"
 )
@@ -49,6 +48,7 @@ type waitDie struct {
 func waitDieWith(b bug) *txnproto.Protocol {
 	return &txnproto.Protocol{
 		Name: "broken-wait-die-" + string(b), Family: "two-phase locking", Promise: "serializable", Help: "for tests", Source: "none",
+		Draws: txnproto.DrawsFirst,
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 			return &waitDie{bug: b, host: h, waits: waitlist.New(h)}
 		},
@@ -136,11 +136,11 @@ func init() {
 	txnproto.Register(woundWaitWith(wakesAll))
 }
 
-// reportOn returns the report of the small checks on one shard, and of one random mix.
+// reportOn returns the report of the small checks on one shard, and of the small random schedules.
 func reportOn(p *txnproto.Protocol) string {
 	var failures []failure
-	selected := regexp.MustCompile(`^(short|interleavings).*, 1 shards$|^release|^oldest|^random schedules$`)
-	all := slices.DeleteFunc(checks(p, history.Serializable, quickEffort), func(c check) bool { return !selected.MatchString(c.name) })
+	selected := regexp.MustCompile(`^interleavings.*, 1 shards$|^release|^oldest|^random schedules$`)
+	all := slices.DeleteFunc(explorerOf(p, quickEffort).checks(), func(c check) bool { return !selected.MatchString(c.name) })
 	for _, c := range all {
 		if err := c.runGuarded(); err != nil {
 			failures = append(failures, newFailure(c, "Test/"+c.name, err))
@@ -265,7 +265,7 @@ func TestWoundWaitBugsAreShown(t *testing.T) {
 
 // TestRandomRunsComeLast: the excerpt of a long run can have fewer lines than a whole interleaving.
 func TestRandomRunsComeLast(t *testing.T) {
-	excerpt := newFailure(check{name: "excerpt", random: true}, "", errors.New("one line"))
+	excerpt := newFailure(check{name: "excerpt", property: propertyDeterminism}, "", errors.New("one line"))
 	whole := newFailure(check{name: "whole"}, "", errors.New("two\nlines"))
 	if text := report(waitDieWith(noBug), []failure{excerpt, whole}, 2); !strings.HasPrefix(text, `Check "whole"`) {
 		t.Error(text)
@@ -287,9 +287,9 @@ func TestLongFailureIsShortened(t *testing.T) {
 
 // TestLeakedLockHasASchedule: without waits, only this check has a small case of the leak.
 func TestLeakedLockHasASchedule(t *testing.T) {
-	f := newFailure(check{}, "", releases(waitDieWith(keepsOnAbort)))
-	if want := "w1(k1) r2(k5) a1 w2(k1) c2"; f.Schedule != want || !strings.Contains(f.Text, "\n  (does Finish(aborted) release everything?)") {
-		t.Errorf("got %+v, want the schedule %s", f, want)
+	f := newFailure(check{}, "", runCheck(t, waitDieWith(keepsOnAbort), "release at the end"))
+	if want := "cluster(1): r1(k1) a1 w2(k1)"; f.Schedule != want || !strings.Contains(f.Text, "\n  (does Finish(aborted) release everything?)") {
+		t.Errorf("got %+v, want the schedule %s", f.Failure, want)
 	}
 }
 

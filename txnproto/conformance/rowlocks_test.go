@@ -26,8 +26,8 @@ func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "test-row-locks", Family: "two-phase locking", Promise: "repeatable-read", Anomalies: []string{"phantom"},
 		Help: "for tests: locks rows and no ranges", Source: "none",
-		DropReadOnly: true,
-		Reads:        txnproto.ReadsLocked,
+		DropReadOnly: true, Draws: txnproto.DrawsFirst,
+		Reads: txnproto.ReadsLocked,
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 			return &rowLocks{host: h, waits: waitlist.New(h)}
 		},

@@ -55,7 +55,7 @@ func oldestSurvives(p *txnproto.Protocol) error {
 // run repeats the conflict with a new younger request each time, and fails if the oldest request always loses as the
 // younger one. It returns the reasons for which the two were aborted in the last round, if they were.
 func (c ageConflict) run(p *txnproto.Protocol) (ofOldest, ofYounger txnproto.AbortReason, _ error) {
-	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: keys, Present: present()})
+	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: 2, Present: []txnproto.Key{0, 1}})
 	oldest := d.Begin(1, nil)
 	var firstRound string
 	lostAsYounger := true

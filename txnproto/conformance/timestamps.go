@@ -73,7 +73,7 @@ func (a age) conflicts() mockhost.Schedule {
 			if retryGoesFirst {
 				roles = [...]int{1: retry, 2: rival}
 			}
-			for _, step := range mockhost.MustParseSchedule("cluster(1): " + conflict + " a1 a2").Steps {
+			for _, step := range mockhost.MustParseSteps(conflict + " a1 a2") {
 				step.Txn = roles[step.Txn]
 				s.Steps = append(s.Steps, step)
 			}

@@ -8,15 +8,28 @@ type Property struct {
 	Name    string
 	Help    string // a phrase that says what holds if it passes
 	Skipped string // the reason why it does not apply, or ""
-	// Schedules is the number of random schedules that Check tries.
-	Schedules int
 	// Check returns the first failure, or nil. It is nil if the property is skipped.
 	Check func() *Failure
 }
 
+// Suite is the properties of one protocol.
+type Suite struct {
+	Properties []Property
+	// Searched grows while the properties are checked.
+	Searched *Coverage
+	// Declarations returns those that the protocol lacks, and with which it would pass too. It repeats the searches.
+	Declarations func() []string
+}
+
+// Coverage is what searches have tried.
+type Coverage struct {
+	Cases     int `json:"exhaustive_cases,omitempty"` // the small cases, of which they have tried every order of steps
+	Schedules int `json:"schedules,omitempty"`        // the random schedules
+}
+
 // Search is the size and the seed of a search of random schedules.
 type Search struct {
-	Schedules int // for each property that has a search
+	Schedules int // the small ones, without and with leader changes; the other searches are in proportion
 	Seed      uint64
 }
 
@@ -51,7 +64,7 @@ type Failure struct {
 	OnCluster bool
 	// Command repeats the failure of a simulation.
 	Command string
-	// Random is set if the check runs many transactions at random, so that Text has an excerpt of a long run.
+	// Random is set if the check compares or simulates long runs, so that Text has only an excerpt.
 	Random bool
 	// Size is the number of steps, or if they are not known, of lines.
 	Size int

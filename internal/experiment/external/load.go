@@ -142,7 +142,7 @@ func (p *program) register(probe bool) (err error) {
 	}
 	file := &protofile.File{
 		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources,
-		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover),
+		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover), Prepares: p.declared.has(methodPrepare),
 	}
 	protofile.Add(file)
 	protocol := p.declared.protocol

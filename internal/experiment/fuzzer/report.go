@@ -42,6 +42,9 @@ type Report struct {
 	anomalies                                        tally // runs without isolation that have each
 }
 
+// Commits returns the number of transactions that have committed in all runs.
+func (r *Report) Commits() uint64 { return r.events["commits"] }
+
 // tally counts by name.
 type tally map[string]uint64
 

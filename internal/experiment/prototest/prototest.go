@@ -35,6 +35,9 @@ const (
 	// machine gives the same verdict.
 	fuzzCases, fuzzRequests = 12, 150
 
+	// maxPrintedSteps is the length of a schedule that still fits a screen and a command. JSON has the longer ones too.
+	maxPrintedSteps = 200
+
 	// hangLimit is how long a method of a protocol in Go may take.
 	hangLimit = 10 * time.Second
 	// maxHangs is the number of hangs, of several seconds each, that may be spent on finding a schedule for one.
@@ -58,13 +61,14 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 	if err != nil {
 		return nil, exit.Bad(err)
 	}
-	properties, err := conformance.SearchedProperties(p, t.Search)
+	suite, err := conformance.Suite(p, t.Search)
 	if err != nil {
 		return nil, err
 	}
 	r := newReport(p.Name)
 	r.Isolation, r.Seed = p.Promise, t.Search.Seed
-	if properties, err = t.selected(t.withSimulations(ctx, properties, r)); err != nil {
+	properties, err := t.selected(t.withSimulations(ctx, suite.Properties, r))
+	if err != nil {
 		return nil, err
 	}
 	hangs := 0
@@ -86,13 +90,27 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 		if f := result.failure; next.Name == propertyDeterminism && f != nil && !f.Unrepeatable && !r.Passed {
 			result = Result{Name: next.Name, Status: Skipped, Detail: "another failure prevents the check"}
 		}
-		if result.Status == Passed {
-			r.Schedules += next.Schedules
-		}
 		r.add(result)
 		each(result)
 	}
+	r.Coverage = *suite.Searched
+	if r.Passed && t.Only == "" {
+		t.Progress("testing further declarations")
+		r.AlsoPasses = furtherDeclarations(suite)
+	}
+	if ctx.Err() != nil {
+		return nil, exit.Interrupted("interrupted")
+	}
 	return r, nil
+}
+
+// furtherDeclarations returns none if the protocol hangs under one.
+func furtherDeclarations(suite property.Suite) []string {
+	found := make(chan []string, 1)
+	if err := userbug.Watch(hangLimit, func() error { found <- suite.Declarations(); return nil }); err != nil {
+		return nil
+	}
+	return <-found
 }
 
 // withParams returns the protocol with the parameters as its defaults.
@@ -175,12 +193,23 @@ func (t *Test) failed(name string, f *property.Failure) Result {
 	switch {
 	case f.Command != "":
 		r.Replay = t.Program.Command(f.Command)
-	case f.Schedule != "":
+	case f.Schedule != "" && f.Size <= maxPrintedSteps:
 		r.Replay = t.Program.With(slices.Concat([]string{"schedule", "--protocol", protocol}, params, []string{f.Schedule})...)
 	default:
-		r.Replay = t.Program.With(slices.Concat([]string{"test", protocol, "--only", name}, params)...)
+		r.Replay = t.Program.With(slices.Concat([]string{"test", protocol, "--only", name}, params, t.searchFlags())...)
 	}
 	return r
+}
+
+// searchFlags returns those that repeat the search.
+func (t *Test) searchFlags() (flags []string) {
+	if t.Search.Schedules != property.DefaultSearch.Schedules {
+		flags = append(flags, "--schedules", fmt.Sprint(t.Search.Schedules))
+	}
+	if t.Search.Seed != property.DefaultSearch.Seed {
+		flags = append(flags, "--seed", fmt.Sprint(t.Search.Seed))
+	}
+	return flags
 }
 
 func (t *Test) space() fuzzer.Space {
@@ -230,7 +259,9 @@ func (t *Test) fuzz(ctx context.Context, shrink bool) *property.Failure {
 	if err != nil {
 		return failureOf(err, "")
 	}
-	if len(report.Failures) == 0 {
+	if len(report.Failures) == 0 && report.Commits() == 0 {
+		return &property.Failure{NotExercised: true, Text: "no transaction commits"}
+	} else if len(report.Failures) == 0 {
 		return nil
 	}
 	f := report.Failures[0]

@@ -44,8 +44,10 @@ type Report struct {
 	Isolation     string               `json:"isolation,omitempty"` // the level that the protocol guarantees
 	Passed        bool                 `json:"passed"`
 	Properties    []Result             `json:"properties"`
-	Schedules     int                  `json:"schedules,omitempty"` // the random schedules of the properties that have passed
-	Seed          uint64               `json:"seed,omitempty"`      // of those schedules
+	// AlsoPasses has the declarations that the protocol lacks, and with which it would pass too.
+	AlsoPasses []string `json:"also_passes_with,omitempty"`
+	property.Coverage
+	Seed uint64 `json:"seed,omitempty"` // of the random schedules
 }
 
 func newReport(protocol string) *Report {
@@ -92,11 +94,11 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	}
 	if len(failures) == 0 {
 		t.Wrap(style.Good("PASSED")+"  ", fmt.Sprintf("%s passes %s, at the isolation level %s.", r.Protocol, properties(checked), r.Isolation))
-		if r.Schedules > 0 {
-			t.Wrap("", "This is not a proof: it tried "+units.Quantity(uint64(r.Schedules), "random schedule", "random schedules")+". --schedules tries more.")
-		} else {
-			t.Line("This is not a proof.")
+		if r.AlsoPasses != nil {
+			t.Wrap("", "Its schedules also pass with "+strings.Join(r.AlsoPasses, ", ")+
+				". If that describes your design, declare it: without it, comparisons can charge for messages that you do not need.")
 		}
+		t.Wrap("", r.disclaimer())
 		return t.String()
 	}
 	// If the protocol does not repeat itself, neither do its other failures.
@@ -109,7 +111,9 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	}
 	t.Wrap(style.Bad("FAILED")+"  ", fmt.Sprintf("%s fails %d of %s. Begin with %s:", r.Protocol, len(failures), properties(checked), shown.Name))
 	t.Line("")
-	if shown.Schedule != "" {
+	if shown.Schedule != "" && shown.failure.Size > maxPrintedSteps {
+		t.Wrap("  schedule: ", fmt.Sprintf("%d steps, which --format json lists", shown.failure.Size))
+	} else if shown.Schedule != "" {
 		t.Wrap("  schedule: ", shown.Schedule)
 	}
 	t.Lines("  ", shown.Detail)
@@ -117,6 +121,21 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	t.Line("To replay it:")
 	t.Line("  " + shown.Replay)
 	return t.String()
+}
+
+// disclaimer says what was searched.
+func (r *Report) disclaimer() string {
+	var tried []string
+	if r.Cases > 0 {
+		tried = append(tried, "all orders of "+units.Quantity(uint64(r.Cases), "small case", "small cases"))
+	}
+	if r.Schedules > 0 {
+		tried = append(tried, units.Quantity(uint64(r.Schedules), "random schedule", "random schedules")+"; --schedules tries more")
+	}
+	if tried == nil {
+		return "This is not a proof."
+	}
+	return "This is not a proof: it tried " + strings.Join(tried, ", and ") + "."
 }
 
 func properties(n int) string { return units.Quantity(uint64(n), "property", "properties") }

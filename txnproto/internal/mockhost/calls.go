@@ -19,6 +19,9 @@ const (
 	callRecover
 	callShrink
 	callRollbackTo
+	callTimer
+	callReceive
+	callReset
 	// The controller calls the host.
 	callResolve
 	callKill
@@ -40,15 +43,23 @@ type loggedCall struct {
 	shard    txnproto.ShardID
 	txn      txnproto.TxnID
 	key, end txnproto.Key
-	arg      uint64 // the commit timestamp, the savepoint or the blocker
+	arg      uint64 // the commit timestamp, the savepoint, the blocker or the other shard
 	answer   txnproto.Answer
 }
 
 // logCall appends c, which concerns txn at this shard, and returns its index.
 func (s *Shard) logCall(txn txnproto.TxnID, c loggedCall) int {
 	c.shard, c.txn = s.id, txn
+	s.seen.add(uint64(c.kind), uint64(txn), uint64(c.op), uint64(c.outcome), uint64(c.key), uint64(c.end), c.arg)
 	s.d.callLog = append(s.d.callLog, c)
 	return len(s.d.callLog) - 1
+}
+
+// logEvent logs a call that concerns no transaction. Outside a schedule, there would be too many.
+func (s *Shard) logEvent(kind callKind, other txnproto.ShardID) {
+	if s.d.stepped {
+		s.logCall(0, loggedCall{kind: kind, arg: uint64(other)})
+	}
 }
 
 func (c *loggedCall) String() string {
@@ -73,6 +84,12 @@ func (c *loggedCall) String() string {
 		return "Shrink"
 	case callRollbackTo:
 		return fmt.Sprintf("RollbackTo(%d)", c.arg)
+	case callTimer:
+		return "Timer"
+	case callReceive:
+		return fmt.Sprintf("Receive(from %v)", txnproto.ShardID(c.arg))
+	case callReset:
+		return fmt.Sprintf("PeerReset(%v)", txnproto.ShardID(c.arg))
 	case callResolve:
 		return fmt.Sprintf("  Host.Resolve(%v)", c.answer)
 	case callKill:
@@ -99,38 +116,72 @@ func describeOp(kind txnproto.OpKind, key, end txnproto.Key) string {
 	return fmt.Sprintf("%v %d", kind, key)
 }
 
-// maxCallLines bounds the length of Calls.
-const maxCallLines = 60
+const (
+	// maxCallLines bounds the length of Calls.
+	maxCallLines = 60
+	// A schedule of up to wholeTraceTxns transactions is shown whole. If it is shrunk, each of them matters.
+	wholeTraceTxns = 6
+)
 
 // Calls lists, in order, the calls between the controllers and their hosts that concern the given
 // transactions, with the controllers' answers. It also shows the leader changes in between, and when their
 // writes were installed, unless that was directly before Finish. Of more than 60 lines, it omits those in the middle.
 // The heading gives the attempt number and the timestamps of each transaction.
 func (d *Driver) Calls(txns ...txnproto.TxnID) string {
+	whole := d.stepped && len(d.all) <= wholeTraceTxns
+	if whole {
+		txns = d.allTxns()
+	}
 	var lines []string
 	last := 0 // the number of lines up to the last call
 	for i := range d.callLog {
-		switch c := &d.callLog[i]; {
-		case c.kind == callNewLeader && last > 0:
-			lines = append(lines, "  "+d.describeCall(c))
-		case c.kind == callInstall && d.finishFollows(i):
-		case slices.Contains(txns, c.txn):
-			lines = append(lines, "  "+d.describeCall(c))
+		c := &d.callLog[i]
+		involved := slices.Contains(txns, c.txn)
+		if involved || c.kind == callNewLeader && last > 0 || c.txn == 0 && whole {
+			for _, line := range d.describeLogged(i) {
+				lines = append(lines, "  "+line)
+			}
+		}
+		if involved || whole {
 			last = len(lines)
 		}
 	}
-	lines = lines[:last]
+	lines = slices.Compact(lines[:last]) // A timer can repeat thousands of times.
 	if omitted := len(lines) - maxCallLines; omitted > 0 {
 		lines = slices.Replace(lines, maxCallLines/2, maxCallLines/2+omitted, fmt.Sprintf("  (%d lines omitted)", omitted))
 	}
 	return fmt.Sprintf("calls of %s:\n%s", d.describeAttempts(txns), strings.Join(lines, "\n"))
 }
 
-func (d *Driver) describeCall(c *loggedCall) string {
-	if c.kind == callNewLeader {
-		return fmt.Sprint(c.shard, " ", c)
+func (d *Driver) allTxns() (all []txnproto.TxnID) {
+	for _, a := range d.all {
+		all = append(all, a.ID)
 	}
-	return fmt.Sprintf("%v %v %s", c.shard, c.txn, Term(d.Protocol, c.String(), c.inFile()))
+	return all
+}
+
+// describeLogged returns the lines for the i-th entry of the log.
+func (d *Driver) describeLogged(i int) []string {
+	switch c := &d.callLog[i]; {
+	case c.kind == callInstall && d.finishFollows(i), c.kind == callReset && !d.sendsMessages():
+		return nil
+	case d.blamed.why != "" && d.blamed.call == i:
+		return []string{d.describeCall(c), "^^ wrong: " + d.blamed.why}
+	default:
+		return []string{d.describeCall(c)}
+	}
+}
+
+func (d *Driver) sendsMessages() bool {
+	return len(d.held) > 0 || slices.ContainsFunc(d.callLog, func(c loggedCall) bool { return c.kind == callReceive })
+}
+
+func (d *Driver) describeCall(c *loggedCall) string {
+	text := Term(d.Protocol, c.String(), c.inFile())
+	if c.txn == 0 {
+		return fmt.Sprint(c.shard, " ", text)
+	}
+	return fmt.Sprintf("%v %v %s", c.shard, c.txn, text)
 }
 
 // describeAttempts names the given transactions, with the fields of txnproto.Info by which controllers order them.

@@ -11,29 +11,34 @@ import (
 // ErrFalseDeadlock is the error of a run in which the victim of a deadlock was on no cycle.
 var ErrFalseDeadlock = errors.New("false deadlock")
 
-// checkDeadlocks requires that each victim of a deadlock was on a cycle of waits.
+// CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits.
 //
 // It errs only towards the protocol. A distributed detector sees stale waits, so an edge counts for ever. A controller
 // need not name all blockers, and names none if it aborts the requester, so a request that is not granted at once also has
 // an edge to each open branch that has asked for one of its keys.
-func (d *Driver) checkDeadlocks() error {
+func (e *Execution) CheckDeadlocks() error {
+	d := e.Driver
 	isVictim := func(c loggedCall) bool { return c.answer == txnproto.Abort(txnproto.Deadlock) }
 	if !slices.ContainsFunc(d.callLog, isVictim) {
 		return nil
 	}
-	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, coarse: d.Protocol.Coarse != nil && d.Protocol.Coarse(d.params) > 0}
-	for _, c := range d.callLog {
+	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, coarse: d.isCoarse()}
+	for i, c := range d.callLog {
 		if g.apply(c); isVictim(c) && !g.reaches(c.txn, c.txn, map[txnproto.TxnID]bool{}) {
 			err := fmt.Errorf("%w: %v is aborted for a deadlock, but is on no cycle of waits: "+
 				"correct the detector, or give another reason, such as no-wait or lock-timeout", ErrFalseDeadlock, c.txn)
-			var all []txnproto.TxnID
-			for _, a := range d.all {
-				all = append(all, a.ID)
-			}
-			return d.withCalls(err, all...)
+			d.blame(i, "%v is on no cycle", c.txn)
+			return d.withCalls(err, append(g.edges[c.txn], c.txn)...)
 		}
 	}
 	return nil
+}
+
+func (d *Driver) isCoarse() bool { return d.Protocol.Coarse != nil && d.Protocol.Coarse(d.params) > 0 }
+
+// onlyConcernsItsRow is false for a scan, and for an operation on a row that may be absent. These can lock other keys or gaps.
+func onlyConcernsItsRow(op txnproto.OpKind, k txnproto.Key) bool {
+	return !isAbsent(k) && slices.Contains(rowOps[:4], op)
 }
 
 // waitsFor has every wait that the calls so far may have caused.
@@ -70,10 +75,7 @@ func (g *waitsFor) apply(c loggedCall) {
 }
 
 func (g *waitsFor) addConflict(waiter, other loggedCall) {
-	// A prepare, a scan, and an operation on a row that may be absent can lock other keys or gaps.
-	isWide := func(c loggedCall) bool {
-		return c.kind == callPrepare || c.key >= presentKeys || !slices.Contains(rowOps[:4], c.op)
-	}
+	isWide := func(c loggedCall) bool { return c.kind == callPrepare || !onlyConcernsItsRow(c.op, c.key) }
 	if waiter.txn != other.txn && waiter.shard == other.shard && (waiter.key == other.key || g.coarse || isWide(waiter) || isWide(other)) {
 		g.edges[waiter.txn] = append(g.edges[waiter.txn], other.txn)
 	}

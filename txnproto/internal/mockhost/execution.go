@@ -1,9 +1,12 @@
 package mockhost
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
@@ -11,14 +14,21 @@ import (
 
 // An Execution runs a Schedule. It skips each step that the engine could not take at that point, so any list of steps is
 // a schedule. After the last, it completes the transactions in their order.
+//
+// Run takes the steps as they are given, RunAtRandom draws them, and RunNext takes each order in turn. Their error is a
+// failure to end, a breach of the controller's contract, or an unmet demand. The caller checks the history.
 type Execution struct {
 	*Driver
-	protocol  *txnproto.Protocol
-	given     Schedule
-	txns      []*transaction // by Step.Txn, from 1
-	taken     []takenStep
-	lastOfTxn int // the index in taken of the latest step of a transaction
+	protocol *txnproto.Protocol
+	given    Schedule
+	txns     []*transaction // by Step.Txn, from 1
+	over     int            // the first so many of txns are over
+	taken    []takenStep
+	failure  error          // it ends the execution
+	watched  []*transaction // those that are unopposed, and not over
 
+	// Demands may be set before the run.
+	Demands Demands
 	// Skipped has the given steps that were impossible.
 	Skipped []Step
 	// Recovered counts the prepared branches that a new leader has taken over.
@@ -30,13 +40,26 @@ type takenStep struct {
 	firstCall int // in the driver's log
 }
 
-// NewExecution does not call the protocol yet. After a panic of Run or RunAtRandom, the execution has the steps so far.
+const (
+	// maxEvents ends timers and messages that go on for ever.
+	maxEvents = 100_000
+	// stepTime is how long a step takes, so that timers of equal length expire in the order in which they were set.
+	stepTime = time.Nanosecond
+	idleTick = time.Second
+	// clockSkew is that of a Schedule with skewed timestamps.
+	clockSkew = 3 * time.Millisecond
+)
+
+// ErrStuck is the error of a run in which a transaction waits for ever.
+var ErrStuck = errors.New("blocked indefinitely")
+
+// NewExecution does not call the protocol yet. After a panic during its run, the execution has the steps so far.
 func NewExecution(p *txnproto.Protocol, s Schedule) *Execution {
 	e := &Execution{protocol: p, given: s}
+	for range s.txns() {
+		e.addTransaction()
+	}
 	for _, step := range s.Steps {
-		for len(e.txns) < step.Txn {
-			e.txns = append(e.txns, &transaction{e: e, number: len(e.txns) + 1})
-		}
 		if step.Kind == StepOp {
 			t := e.txns[step.Txn-1]
 			t.ops = append(t.ops, step.Op)
@@ -45,26 +68,49 @@ func NewExecution(p *txnproto.Protocol, s Schedule) *Execution {
 	return e
 }
 
+func (e *Execution) addTransaction(ops ...txnproto.Op) *transaction {
+	t := &transaction{e: e, number: len(e.txns) + 1, ops: ops}
+	e.txns = append(e.txns, t)
+	return t
+}
+
 func (e *Execution) start() {
-	c := Config{Protocol: e.protocol, Shards: e.given.Shards, Keys: ScheduleKeys, DeclareReadOnly: e.given.ReadOnly}
-	for k := range txnproto.Key(presentKeys) {
-		c.Present = append(c.Present, k)
+	c := Config{Protocol: e.protocol, Shards: e.given.Shards, Keys: e.given.keys(), DeclareReadOnly: e.given.ReadOnly}
+	for k := range c.Keys {
+		if !isAbsent(k) {
+			c.Present = append(c.Present, k)
+		}
+	}
+	if e.given.Skewed {
+		c.Skew = clockSkew
 	}
 	e.Driver = NewDriver(c)
 	if e.given.Buffered {
 		e.Protocol = commitpath.Buffered(e.Protocol)
 	}
-	e.rest() // The messages of the constructors must not be overtaken.
-	// A sequencer's epochs end only when its messages have arrived.
-	e.holdsMessages = !e.Protocol.Sequenced
+	e.pass(0) // The messages of the constructors must not be overtaken.
+	e.stepped = true
+	e.Demands.Disjoint = e.Demands.Disjoint && !e.isCoarse() && e.given.isDisjoint()
 }
 
-// Run takes the steps of the schedule. Its error is a failure to end, or a breach of the controller's contract. The caller
-// checks the history.
+// pass lets time pass.
+func (e *Execution) pass(d time.Duration) {
+	until := e.Loop.Now().Add(d)
+	if e.Loop.RunEvents(maxEvents, until) == maxEvents {
+		e.fail(fmt.Errorf("%w: timers without a delay have set each other %d times", ErrLeak, maxEvents))
+		return
+	}
+	e.Loop.RunUntil(until)
+}
+
+// fail keeps the first failure.
+func (e *Execution) fail(err error) { e.failure = cmp.Or(e.failure, err) }
+
+// Run takes the steps of the schedule.
 func (e *Execution) Run() error {
 	e.start()
 	for _, step := range e.given.Steps {
-		if !e.try(step) {
+		if !e.try(step) && e.failure == nil {
 			e.Skipped = append(e.Skipped, step)
 		}
 	}
@@ -73,15 +119,13 @@ func (e *Execution) Run() error {
 
 // allows reports whether the engine could take a step now.
 func (e *Execution) allows(s Step) bool {
-	switch s.Kind {
-	case StepLeader:
-		return true
-	case StepDeliver:
+	switch {
+	case e.failure != nil:
+		return false
+	case s.Kind == StepDeliver:
 		return e.nextMessage(s) >= 0
-	case StepTick:
-		return e.Loop.Len() > 0
 	default:
-		return e.txns[s.Txn-1].allows(s)
+		return s.Txn == 0 || e.txns[s.Txn-1].allows(s)
 	}
 }
 
@@ -99,6 +143,8 @@ func (e *Execution) try(s Step) bool {
 		s.Op = t.ops[t.next]
 	}
 	e.taken = append(e.taken, takenStep{s, len(e.callLog)})
+	e.excuse(s)
+	elapsed := stepTime
 	switch s.Kind {
 	case StepLeader:
 		e.Shards[s.Shard].ChangeLeader()
@@ -109,55 +155,75 @@ func (e *Execution) try(s Step) bool {
 		e.held = slices.Delete(e.held, i, i+1)
 		deliver()
 	case StepTick:
-		e.Loop.RunUntil(e.Loop.NextAt())
+		if elapsed = idleTick; e.Loop.Len() > 0 {
+			elapsed = e.Loop.NextAt().Sub(e.Loop.Now())
+		}
 	default:
-		e.lastOfTxn = len(e.taken) - 1
 		e.txns[s.Txn-1].take(s)
 	}
-	e.rest()
+	e.pass(elapsed)
+	for e.over < len(e.txns) && e.txns[e.over].isOver() {
+		e.over++
+	}
+	e.checkDemands()
 	return true
 }
-
-// maxCompletionSteps ends timers and messages that go on for ever.
-const maxCompletionSteps = 100_000
 
 // complete ends all transactions without further faults or delays. Time passes only while all of them wait.
 func (e *Execution) complete() error {
 	deadline := e.Loop.Now().Add(patience)
-	for range maxCompletionSteps {
+	for idle := 0; idle < maxEvents; idle++ {
 		step, ok := e.nextToComplete()
 		if !ok && len(e.Stuck()) > 0 && e.Loop.Len() > 0 && e.Loop.NextAt() <= deadline {
 			step, ok = Step{Kind: StepTick}, true
 		}
-		if !ok {
+		if !ok || !e.try(step) {
 			break
 		}
-		e.try(step)
+		if step.Txn != 0 {
+			idle = 0
+		}
 	}
 	switch {
+	case e.failure != nil:
 	case len(e.Stuck()) > 0:
-		return e.explainStuck(errors.New("blocked indefinitely: no transaction can run, and no timer ends a wait"))
+		e.fail(e.explainStuck(fmt.Errorf("%w: no transaction can run, and no timer ends a wait", ErrStuck)))
 	case len(e.held) > 0:
-		return fmt.Errorf("the controllers still send messages after %d steps", maxCompletionSteps)
+		e.fail(fmt.Errorf("%w: the controllers still send messages after %d steps", ErrLeak, maxEvents))
 	case e.Open() > 0:
-		return fmt.Errorf("%d branches leaked", e.Open())
+		e.fail(fmt.Errorf("%w: %d branches have not finished", ErrLeak, e.Open()))
 	default:
-		return e.checkDeadlocks()
+		e.checkRest()
 	}
+	return e.failure
+}
+
+func (e *Execution) nextDelivery() (Step, bool) {
+	if len(e.held) == 0 {
+		return Step{}, false
+	}
+	return Step{Kind: StepDeliver, Shard: e.held[0].from, To: e.held[0].to}, true
 }
 
 func (e *Execution) nextToComplete() (Step, bool) {
-	if len(e.held) > 0 {
-		return Step{Kind: StepDeliver, Shard: e.held[0].from, To: e.held[0].to}, true
+	if step, ok := e.nextDelivery(); ok {
+		return step, true
 	}
 	for _, kind := range []StepKind{StepAbort, StepCommit, StepOp} {
-		for _, t := range e.txns {
+		for _, t := range e.txns[e.over:] {
 			if step := (Step{Kind: kind, Txn: t.number}); t.aborted() == (kind == StepAbort) && t.allows(step) {
 				return step, true
 			}
 		}
 	}
 	return Step{}, false
+}
+
+func (e *Execution) leaderChanges() (n uint64) {
+	for _, s := range e.Shards {
+		n += s.term
+	}
+	return n
 }
 
 // Length returns the number of steps taken.
@@ -169,12 +235,15 @@ func (e *Execution) Schedule() Schedule {
 	const maxTail = 20
 	s := e.given
 	s.Steps = nil
+	end := 0
 	for i, step := range e.taken {
-		// The completion repeats a long tail of timers and messages by itself.
-		if i > e.lastOfTxn+maxTail {
-			break
-		}
 		s.Steps = append(s.Steps, step.Step)
+		if step.Txn != 0 || step.Kind == StepLeader {
+			end = i + 1
+		}
+	}
+	if len(s.Steps) > end+maxTail { // The completion repeats a long tail of timers and messages by itself.
+		s.Steps = s.Steps[:end]
 	}
 	for _, t := range e.txns {
 		for _, op := range t.ops[t.next:] {
@@ -182,6 +251,35 @@ func (e *Execution) Schedule() Schedule {
 		}
 	}
 	return s.renumbered()
+}
+
+// Textbook returns the steps that were taken in the notation of the textbooks, or "" if that cannot express them.
+func (e *Execution) Textbook() string {
+	if s := e.given; s.Shards > 1 || s.Buffered || s.ReadOnly || s.Skewed || s.Pipelined || len(e.txns) > wholeTraceTxns {
+		return ""
+	}
+	var words []string
+	ended := map[int]bool{}
+	steps := e.Schedule().Steps
+	for _, step := range steps[:min(len(e.taken), len(steps))] {
+		op := step.Op
+		switch {
+		case step.Kind > StepAbort:
+			return ""
+		case step.Kind == StepAbort && e.all[step.Txn-1].Reason != txnproto.NoReason:
+			continue // The controller has aborted it already.
+		case ended[step.Txn]:
+			return ""
+		case step.Kind != StepOp:
+			ended[step.Txn] = step.Kind != StepBegin
+		case op.Kind == txnproto.Modify, isUndo(op), op.Try, op.Wait != txnproto.WaitBlock, op.Timeout != 0:
+			return ""
+		case op.Kind != txnproto.Scan && isAbsent(op.Key) != (op.Kind == txnproto.Insert): // There, only inserted rows are absent at first.
+			return ""
+		}
+		words = append(words, step.String())
+	}
+	return strings.Join(words, " ")
 }
 
 // Transcript returns each step that was taken, with the calls that it has caused.
@@ -193,9 +291,7 @@ func (e *Execution) Transcript() (steps []Step, calls [][]string) {
 		}
 		var lines []string
 		for j := step.firstCall; j < end; j++ {
-			if c := &e.callLog[j]; c.kind != callInstall || !e.finishFollows(j) {
-				lines = append(lines, e.describeCall(c))
-			}
+			lines = append(lines, e.describeLogged(j)...)
 		}
 		steps, calls = append(steps, step.Step), append(calls, lines)
 	}
@@ -211,10 +307,15 @@ type Decision struct {
 // Decisions returns those so far, in order.
 func (e *Execution) Decisions() (all []Decision) {
 	for _, c := range e.callLog {
-		if c.kind == callAccess || c.kind == callPrepare || c.kind == callResolve || c.kind == callKill {
+		if c.isAnswer() {
 			i := slices.IndexFunc(e.txns, func(t *transaction) bool { return t.a != nil && t.a.ID == c.txn })
 			all = append(all, Decision{i + 1, c.answer})
 		}
 	}
 	return all
+}
+
+// SetsTimers reports whether a controller has set a timer.
+func (e *Execution) SetsTimers() bool {
+	return slices.ContainsFunc(e.Shards, func(s *Shard) bool { return len(s.timers) > 0 })
 }

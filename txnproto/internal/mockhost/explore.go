@@ -40,19 +40,9 @@ func (e *RunError) Unwrap() error { return e.Err }
 // end; its error, or that of a run in which programs wait for ever, ends the exploration. It
 // returns the number of runs. The error is a *RunError, and so is the value of a panic during a run.
 func Explore(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, error) {
-	return explore(c, programs, false, visit)
-}
-
-// ExploreSchedules is Explore without steps between a prepare and its commit, which Run.Notation cannot express.
-func ExploreSchedules(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, error) {
-	return explore(c, programs, true, visit)
-}
-
-func explore(c Config, programs [][]txnproto.Op, commitsAtOnce bool, visit func(Run) error) (int, error) {
 	var choices []choice
 	for runs := 1; ; runs++ {
 		e := newExplorer(c, programs)
-		e.commitsAtOnce = commitsAtOnce
 		e.run(&choices)
 		r := e.result()
 		err := visit(r)
@@ -141,8 +131,6 @@ type explorer struct {
 	runners []*runner
 	taken   []move
 	moves   []move // reused by awaitMoves
-
-	commitsAtOnce bool // see ExploreSchedules
 }
 
 func newExplorer(c Config, programs [][]txnproto.Op) *explorer {
@@ -227,9 +215,6 @@ func (e *explorer) run(choices *[]choice) {
 		}
 		if runnable && e.d.MaxPreemptions > 0 && preemptions == e.d.MaxPreemptions {
 			moves = slices.DeleteFunc(moves, func(m move) bool { return m.program != last })
-		}
-		if finish := (move{program: last, kind: moveFinish}); e.commitsAtOnce && slices.Contains(moves, finish) {
-			moves = append(moves[:0], finish)
 		}
 		m := moves[0]
 		if len(moves) > 1 {

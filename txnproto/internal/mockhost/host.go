@@ -26,7 +26,13 @@ func (s *Shard) Now() event.Time { return s.d.Loop.Now() }
 func (s *Shard) Store() txnproto.Store { return s.store }
 
 // NewestTS returns the newest timestamp drawn.
-func (s *Shard) NewestTS() txnproto.Timestamp { return s.d.newest }
+func (s *Shard) NewestTS() txnproto.Timestamp { return s.tell(s.d.newest) }
+
+// tell notes a timestamp that the controller learns.
+func (s *Shard) tell(ts txnproto.Timestamp) txnproto.Timestamp {
+	s.seen.add(uint64(ts))
+	return ts
+}
 
 // NewVersion returns a version above all before.
 func (s *Shard) NewVersion() txnproto.Version {
@@ -35,12 +41,13 @@ func (s *Shard) NewVersion() txnproto.Version {
 }
 
 // PrepareTS returns the newest timestamp drawn.
-func (s *Shard) PrepareTS(*txnproto.Txn) txnproto.Timestamp { return s.d.newest }
+func (s *Shard) PrepareTS(*txnproto.Txn) txnproto.Timestamp { return s.NewestTS() }
 
 // OldestTS returns the timestamp of the oldest undecided attempt, or the newest
 // drawn when there is none; with skew, none that is not the oldest to come.
-func (s *Shard) OldestTS() txnproto.Timestamp {
-	d := s.d
+func (s *Shard) OldestTS() txnproto.Timestamp { return s.tell(s.d.oldestTS()) }
+
+func (d *Driver) oldestTS() txnproto.Timestamp {
 	d.begun = slices.DeleteFunc(d.begun, func(a *Attempt) bool { return a.Outcome != txnproto.Undecided })
 	if d.Skew != 0 {
 		oldest := d.clockTS(0)
@@ -168,6 +175,8 @@ func (s *Shard) Cancel(t event.Timer) bool { return s.d.Loop.Cancel(t) }
 
 func (s *Shard) fire(i uint64) {
 	if t := s.timers[i]; t.term == s.term {
+		s.logEvent(callTimer, s.id)
+		s.seen.add(i)
 		s.enter(func() { txnproto.MustAs[txnproto.Timed](s.control).Timer(t.arg) })
 	}
 }
@@ -185,12 +194,15 @@ func (s *Shard) Send(to txnproto.ShardID, m *txnproto.PeerMessage) {
 	}
 	peer := s.d.Shards[to]
 	term, peerTerm := s.term, peer.term
+	sender := s.seen // It determines the message.
 	deliver := func() {
 		if s.term == term && peer.term == peerTerm {
+			peer.logEvent(callReceive, s.id)
+			peer.seen.add(uint64(sender))
 			peer.enter(func() { txnproto.MustAs[txnproto.Messenger](peer.control).Receive(s.id, &c) })
 		}
 	}
-	if s.d.holdsMessages {
+	if s.d.stepped {
 		s.d.held = append(s.d.held, heldMessage{s.id, to, deliver})
 		return
 	}

@@ -12,12 +12,29 @@ type Schedule struct {
 	Shards   int
 	Buffered bool // writes are sent with the prepare
 	ReadOnly bool // programs that only read declare so
+	Skewed   bool // timestamps come from clocks, and so in no order
+	// Pipelined lets the operations of a transaction on different shards run at once.
+	Pipelined bool
 	// Steps also has the programs: that of a transaction consists of its steps of the kind StepOp.
 	Steps []Step
 }
 
-// ScheduleKeys is the number of keys in a Schedule. Those from presentKeys on have no row at first.
-const ScheduleKeys, presentKeys = 6, 4
+// A Schedule has at least minKeys keys, and at most maxKeys.
+const minKeys, maxKeys = 6, 64
+
+// isAbsent reports whether a key has no row at first.
+func isAbsent(k txnproto.Key) bool { return k == 3 || k == 4 }
+
+// keys returns the number of keys.
+func (s Schedule) keys() txnproto.Key {
+	if slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Op.Key >= minKeys || step.Op.End > minKeys }) {
+		return maxKeys
+	}
+	return minKeys
+}
+
+// isUndo reports whether an operation of a Schedule rolls back to a savepoint. It undoes the last Op.Value operations.
+func isUndo(op txnproto.Op) bool { return op.Kind == txnproto.RollbackTo }
 
 // StepKind is what happens in a Step.
 type StepKind uint8
@@ -37,9 +54,26 @@ const (
 	StepFinish
 	StepLeader  // the shard gets a new leader
 	StepDeliver // the next message from the shard to another arrives
-	StepTick    // the clock advances to the next timer
+	StepTick    // the clock advances to the next timer, or by idleTick if there is none
 	NumStepKinds
 )
+
+// StepKinds is a set of kinds.
+type StepKinds uint32
+
+// AllSteps has every kind.
+const AllSteps StepKinds = 1<<NumStepKinds - 1
+
+// Has reports whether the set has a kind.
+func (set StepKinds) Has(kind StepKind) bool { return set&(1<<kind) != 0 }
+
+// Without returns the set without some kinds.
+func (set StepKinds) Without(kinds ...StepKind) StepKinds {
+	for _, kind := range kinds {
+		set &^= 1 << kind
+	}
+	return set
+}
 
 // A Step is one event of a Schedule.
 type Step struct {
@@ -67,4 +101,27 @@ func (s Schedule) renumbered() Schedule {
 		step.Txn, step.Earlier = numbers[step.Txn], numbers[step.Earlier]
 	}
 	return s
+}
+
+// txns returns the highest number of a transaction.
+func (s Schedule) txns() (n int) {
+	for _, step := range s.Steps {
+		n = max(n, step.Txn)
+	}
+	return n
+}
+
+// isDisjoint reports whether no two transactions have a reason to conflict.
+func (s Schedule) isDisjoint() bool {
+	owners := map[txnproto.Key]int{}
+	for _, step := range s.Steps {
+		if step.Kind != StepOp {
+			continue
+		}
+		if owner, taken := owners[step.Op.Key]; taken && owner != step.Txn || !onlyConcernsItsRow(step.Op.Kind, step.Op.Key) {
+			return false
+		}
+		owners[step.Op.Key] = step.Txn
+	}
+	return true
 }

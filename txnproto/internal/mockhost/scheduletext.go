@@ -2,19 +2,28 @@ package mockhost
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"interleave/internal/base/lazyregexp"
 	"interleave/txnproto"
 )
 
 // The limits of a schedule that is read.
-const maxScheduleShards, maxScheduleTxns, maxScheduleSteps = ScheduleKeys, 200, 10_000
+const maxScheduleShards, maxScheduleTxns, maxScheduleSteps = minKeys, 20_000, 500_000
 
 var stepNames = [NumStepKinds]string{
 	StepBegin: "b", StepCommit: "c", StepAbort: "a", StepRetry: "retry", StepAbandon: "abandon", StepDecide: "decide", StepFlush: "flush",
 	StepPrepare: "prepare", StepInstall: "install", StepFinish: "finish", StepLeader: "leader", StepDeliver: "deliver", StepTick: "tick",
+}
+
+var modeNames = [...]string{"buffered", "pipelined", "read-only", "skewed"}
+
+// modes returns the fields that modeNames stand for.
+func (s *Schedule) modes() [len(modeNames)]*bool {
+	return [...]*bool{&s.Buffered, &s.Pipelined, &s.ReadOnly, &s.Skewed}
 }
 
 // String returns the schedule as ParseSchedule reads it:
@@ -23,11 +32,10 @@ var stepNames = [NumStepKinds]string{
 func (s Schedule) String() string {
 	var text strings.Builder
 	fmt.Fprint(&text, "cluster(", s.Shards)
-	if s.Buffered {
-		text.WriteString(",buffered")
-	}
-	if s.ReadOnly {
-		text.WriteString(",read-only")
+	for i, mode := range s.modes() {
+		if *mode {
+			text.WriteString("," + modeNames[i])
+		}
 	}
 	text.WriteString("):")
 	for _, step := range s.Steps {
@@ -40,10 +48,7 @@ func (s Schedule) String() string {
 func (s Step) String() string {
 	switch name := stepNames[s.Kind]; s.Kind {
 	case StepOp:
-		if s.Op.Kind == txnproto.Modify {
-			return fmt.Sprintf("rmw%d(k%d)", s.Txn, s.Op.Key)
-		}
-		return opNotation(uint64(s.Txn), s.Op)
+		return s.opString()
 	case StepRetry:
 		return fmt.Sprintf("%s%d(T%d)", name, s.Txn, s.Earlier)
 	case StepFlush, StepPrepare, StepInstall, StepFinish:
@@ -59,9 +64,33 @@ func (s Step) String() string {
 	}
 }
 
+func (s Step) opString() string {
+	text := opNotation(uint64(s.Txn), s.Op)
+	switch {
+	case isUndo(s.Op):
+		return fmt.Sprintf("undo%d(%d)", s.Txn, s.Op.Value)
+	case s.Op.Kind == txnproto.Modify:
+		text = fmt.Sprintf("rmw%d(k%d)", s.Txn, s.Op.Key)
+	}
+	clauses := ""
+	if s.Op.Try {
+		clauses += ",try"
+	}
+	if s.Op.Wait == txnproto.WaitNot {
+		clauses += ",nowait"
+	}
+	if s.Op.Timeout != 0 {
+		clauses += ",timeout"
+	}
+	return text[:len(text)-1] + clauses + text[len(text)-1:]
+}
+
+// LockTimeout is the only Op.Timeout that a Schedule has.
+const LockTimeout = time.Millisecond
+
 var (
 	scheduleStart  = lazyregexp.New(`^\s*cluster\(\s*\d`)
-	scheduleHeader = lazyregexp.New(`^cluster\((\d+)(,buffered)?(,read-only)?\)$`)
+	scheduleHeader = lazyregexp.New(`^cluster\((\d+)((?:,[^,()]+)*)\)$`)
 	stepNumber     = lazyregexp.New(`\d+`)
 )
 
@@ -73,9 +102,16 @@ func ParseSchedule(text string) (Schedule, error) {
 	header, steps, _ := strings.Cut(text, ":")
 	m := scheduleHeader().FindStringSubmatch(strings.Join(strings.Fields(header), ""))
 	if m == nil {
-		return Schedule{}, fmt.Errorf("%.40q is not allowed: want a beginning such as cluster(2) or cluster(2,buffered,read-only), and a colon", header)
+		return Schedule{}, fmt.Errorf("%.40q is not allowed: want a beginning such as cluster(2) or cluster(2,buffered), and a colon", header)
 	}
-	s := Schedule{Buffered: m[2] != "", ReadOnly: m[3] != ""}
+	var s Schedule
+	for _, name := range strings.Split(m[2], ",")[1:] {
+		i := slices.Index(modeNames[:], name)
+		if i < 0 {
+			return s, fmt.Errorf("the mode %.40q is unknown: want any of %s", name, strings.Join(modeNames[:], ", "))
+		}
+		*s.modes()[i] = true
+	}
 	s.Shards, _ = strconv.Atoi(m[1]) // An overflow gives the largest number.
 	if s.Shards < 1 || s.Shards > maxScheduleShards {
 		return s, fmt.Errorf("%.20s shards are not allowed: want 1 to %d", m[1], maxScheduleShards)
@@ -88,8 +124,10 @@ func ParseSchedule(text string) (Schedule, error) {
 			return s, fmt.Errorf("the step %.40q is unknown: want one such as r1(k0), prepare1(s1), leader(s1) or c1", word)
 		case min(step.Shard, step.To) < 0 || int(max(step.Shard, step.To)) >= s.Shards:
 			return s, fmt.Errorf("the step %s is not allowed: want shards from s1 to s%d", word, s.Shards)
-		case step.Op.Key >= ScheduleKeys || step.Op.End > ScheduleKeys || step.Op.Kind == txnproto.Scan && step.Op.End <= step.Op.Key:
-			return s, fmt.Errorf("the step %s is not allowed: want keys from k0 up to k%d", word, ScheduleKeys-1)
+		case step.Op.Key >= maxKeys || step.Op.End > maxKeys || step.Op.Kind == txnproto.Scan && step.Op.End <= step.Op.Key:
+			return s, fmt.Errorf("the step %s is not allowed: want keys from k0 up to k%d", word, maxKeys-1)
+		case s.Buffered && (isUndo(step.Op) || step.Op.Try):
+			return s, fmt.Errorf("the step %s is not allowed with buffered writes: want no undo or try", word)
 		case step.Kind <= StepFinish && step.Txn < 1 || step.Txn > txns+1 || step.Earlier > txns:
 			return s, fmt.Errorf("the step %s is not allowed: want transactions that are numbered from 1, in the order in which they begin", word)
 		case step.Txn > maxScheduleTxns || len(s.Steps) == maxScheduleSteps:
@@ -100,13 +138,16 @@ func ParseSchedule(text string) (Schedule, error) {
 	return s, nil
 }
 
-// MustParseSchedule is ParseSchedule for a constant text.
-func MustParseSchedule(text string) Schedule {
-	s, err := ParseSchedule(text)
-	if err != nil {
-		panic(err)
+// MustParseSteps reads the steps of a constant text. Its transactions may begin in any order.
+func MustParseSteps(text string) (steps []Step) {
+	for word := range strings.FieldsSeq(text) {
+		step, ok := parseStep(word)
+		if !ok {
+			panic("controltest: unknown step " + word)
+		}
+		steps = append(steps, step)
 	}
-	return s
+	return steps
 }
 
 // parseStep tries each step that has the numbers of a word, so that only Step.String defines the notation.
@@ -122,6 +163,7 @@ func parseStep(word string) (Step, bool) {
 		{Kind: StepDeliver, Shard: first, To: second},
 		{Kind: StepRetry, Txn: n[0], Earlier: n[1]},
 		{Txn: n[0], Op: txnproto.Op{Kind: txnproto.Scan, Key: key, End: txnproto.Key(n[2] + 1)}},
+		{Txn: n[0], Op: txnproto.Op{Kind: txnproto.RollbackTo, Value: txnproto.Value(n[1])}},
 	}
 	for kind := StepBegin; kind <= StepFinish; kind++ {
 		candidates = append(candidates, Step{Kind: kind, Txn: n[0]}, Step{Kind: kind, Txn: n[0], Shard: second})
@@ -130,6 +172,14 @@ func parseStep(word string) (Step, bool) {
 		candidates = append(candidates, Step{Txn: n[0], Op: txnproto.Op{Kind: kind, Key: key}})
 	}
 	for _, step := range candidates {
+		if step.Kind == StepOp && !isUndo(step.Op) {
+			step.Op.Try = strings.Contains(word, ",try")
+			if strings.Contains(word, ",nowait") {
+				step.Op.Wait = txnproto.WaitNot
+			} else if strings.Contains(word, ",timeout") {
+				step.Op.Timeout = LockTimeout
+			}
+		}
 		if step.String() == word {
 			return step, true
 		}

@@ -1,14 +1,16 @@
 package mockhost
 
 import (
+	"reflect"
 	"slices"
 
 	"interleave/txnproto"
 )
 
-// Shrink tries ever simpler forms of a failing schedule, by delta debugging. The last one that fails is the simplest.
-func Shrink(s Schedule, fails func(Schedule) bool) {
-	k := shrinker{best: s, fails: fails}
+// Shrink tries ever simpler forms of a failing schedule, by delta debugging, until exhausted reports true. The last one that
+// fails is the simplest.
+func Shrink(s Schedule, fails func(Schedule) bool, exhausted func() bool) {
+	k := shrinker{best: s, fails: fails, exhausted: exhausted}
 	for k.improved = true; k.improved; {
 		k.improved = false
 		k.removeTransactions()
@@ -19,18 +21,22 @@ func Shrink(s Schedule, fails func(Schedule) bool) {
 }
 
 type shrinker struct {
-	best     Schedule
-	fails    func(Schedule) bool
-	improved bool
+	best      Schedule
+	fails     func(Schedule) bool
+	exhausted func() bool
+	improved  bool
 }
 
 // try keeps an edit if the schedule still fails.
 func (k *shrinker) try(edit func(*Schedule)) bool {
+	if k.exhausted() {
+		return false
+	}
 	s := k.best
 	s.Steps = slices.Clone(s.Steps)
 	edit(&s)
 	s = s.renumbered()
-	if s.String() == k.best.String() || !k.fails(s) {
+	if reflect.DeepEqual(s, k.best) || !k.fails(s) {
 		return false
 	}
 	k.best, k.improved = s, true
@@ -42,12 +48,8 @@ func (k *shrinker) remove(unwanted func(Step) bool) {
 }
 
 func (k *shrinker) removeTransactions() {
-	for size := 16; size > 0; size /= 4 {
-		txns := 0
-		for _, step := range k.best.Steps {
-			txns = max(txns, step.Txn)
-		}
-		for last := txns; last >= size; last -= size {
+	for size := max(1, k.best.txns()/2); size > 0; size /= 2 {
+		for last := k.best.txns(); last >= size; last -= size {
 			k.remove(func(step Step) bool { return last-size < step.Txn && step.Txn <= last })
 		}
 	}
@@ -55,8 +57,9 @@ func (k *shrinker) removeTransactions() {
 
 // removeFreedoms leaves only those that the failure needs, which tells the author where to look.
 func (k *shrinker) removeFreedoms() {
-	k.try(func(s *Schedule) { s.Buffered = false })
-	k.try(func(s *Schedule) { s.ReadOnly = false })
+	for i := range modeNames {
+		k.try(func(s *Schedule) { *s.modes()[i] = false })
+	}
 	for shards := 1; shards < k.best.Shards; shards++ {
 		k.try(func(s *Schedule) {
 			s.Shards = shards
@@ -91,10 +94,14 @@ func (k *shrinker) simplifySteps() {
 		switch step := k.best.Steps[i]; {
 		case step.Kind > StepAbort && step.Txn > 0:
 			simpler = []Step{{Kind: StepCommit, Txn: step.Txn}, {Kind: StepAbort, Txn: step.Txn}, {Kind: StepBegin, Txn: step.Txn}}
-		case step.Kind == StepOp && !slices.Contains(rowOps[:2], step.Op.Kind):
+		case step.Kind == StepOp:
 			for _, kind := range rowOps[:2] {
 				simpler = append(simpler, Step{Txn: step.Txn, Op: txnproto.Op{Kind: kind, Key: step.Op.Key}})
 			}
+			if slices.Contains(simpler, step) {
+				continue
+			}
+			simpler = append(simpler, Step{Txn: step.Txn, Op: txnproto.Op{Kind: step.Op.Kind, Key: step.Op.Key, End: step.Op.End, Value: step.Op.Value}})
 		}
 		for _, step := range simpler {
 			if k.try(func(s *Schedule) { s.Steps[i] = step }) {

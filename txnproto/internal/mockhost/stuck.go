@@ -27,8 +27,8 @@ func (d *Driver) explainStuck(err error) error {
 		}
 	}
 	all := append(orphans, others...)
-	if shards := shardsOfCycle(all); len(shards) > 1 {
-		err = fmt.Errorf("%w\n  a deadlock across the shards %s, of which no controller sees the whole cycle", err, strings.Trim(fmt.Sprint(shards), "[]"))
+	if cycle := firstCycle(all); cycle != nil {
+		err = fmt.Errorf("%w\n  %s", err, d.blameDeadlock(cycle))
 	}
 	var involved []txnproto.TxnID
 	for _, w := range all[:min(most, len(all))] {
@@ -49,8 +49,8 @@ type stuckBranch struct {
 	live, ended []txnproto.TxnID
 }
 
-// shardsOfCycle returns the shards on which the members of the first cycle wait.
-func shardsOfCycle(stuck []stuckBranch) (shards []txnproto.ShardID) {
+// firstCycle returns the members of a cycle of waits, or nil.
+func firstCycle(stuck []stuckBranch) (cycle []stuckBranch) {
 	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}}
 	for _, w := range stuck {
 		g.edges[w.txn] = append(g.edges[w.txn], w.live...)
@@ -58,11 +58,32 @@ func shardsOfCycle(stuck []stuckBranch) (shards []txnproto.ShardID) {
 	leads := func(from, to txnproto.TxnID) bool { return g.reaches(from, to, map[txnproto.TxnID]bool{}) }
 	first := slices.IndexFunc(stuck, func(w stuckBranch) bool { return leads(w.txn, w.txn) })
 	for _, w := range stuck {
-		if first >= 0 && leads(w.txn, stuck[first].txn) && leads(stuck[first].txn, w.txn) && !slices.Contains(shards, w.shard) {
-			shards = append(shards, w.shard)
+		if first >= 0 && leads(w.txn, stuck[first].txn) && leads(stuck[first].txn, w.txn) {
+			cycle = append(cycle, w)
 		}
 	}
-	return shards
+	return cycle
+}
+
+// blameDeadlock marks the wait that has closed a cycle, and says where that cycle is. Under a protocol that sends messages,
+// no single decision is wrong, because its detector may break the cycle later.
+func (d *Driver) blameDeadlock(cycle []stuckBranch) string {
+	var shards []txnproto.ShardID
+	closing := 0
+	for _, w := range cycle {
+		shards = append(shards, w.shard)
+		closing = max(closing, d.lastAnswer(w.txn, w.shard))
+	}
+	slices.Sort(shards)
+	where := "a deadlock on one shard"
+	if shards = slices.Compact(shards); len(shards) > 1 {
+		where = fmt.Sprintf("a deadlock across the shards %s, of which no controller sees the whole cycle", strings.Trim(fmt.Sprint(shards), "[]"))
+	}
+	if slices.ContainsFunc(d.callLog, func(c loggedCall) bool { return c.kind == callReceive || c.kind == callTimer }) {
+		return where + ": the timers and messages have not broken it"
+	}
+	d.blame(closing, "this wait closes the cycle, which nothing breaks")
+	return where
 }
 
 func (s *Shard) stuck(b *branch) stuckBranch {

@@ -34,6 +34,12 @@ func (c *loggedCall) inFile() string {
 		return fmt.Sprintf("finish(%v)", c.outcome)
 	case callRecover:
 		return "recover"
+	case callTimer:
+		return "a timer's callback"
+	case callReceive:
+		return fmt.Sprintf("receive(from %v)", txnproto.ShardID(c.arg))
+	case callReset:
+		return fmt.Sprintf("reset(%v)", txnproto.ShardID(c.arg))
 	case callResolve:
 		return fmt.Sprintf("  asked again = %v", c.answer)
 	case callKill, callWound:

@@ -1,6 +1,7 @@
 package mockhost
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/internal/base/userbug"
@@ -27,10 +28,16 @@ func (d *Driver) traceBug() {
 	}
 }
 
-// suspects returns the transaction of the latest call, and those that have accessed its latest key most recently.
+// LatestCalls returns the calls that have led to the latest one.
+func (e *Execution) LatestCalls() string { return e.Calls(e.suspects()...) }
+
+// suspects returns the transaction of the latest call, those that have accessed its latest key most recently, and some that wait.
 func (d *Driver) suspects() []txnproto.TxnID {
 	const most = 3
-	txns := []txnproto.TxnID{d.callLog[len(d.callLog)-1].txn}
+	txns := []txnproto.TxnID{0}
+	for _, c := range d.callLog {
+		txns[0] = cmp.Or(c.txn, txns[0])
+	}
 	accesses := slices.DeleteFunc(slices.Clone(d.callLog), func(c loggedCall) bool { return c.kind != callAccess })
 	slices.Reverse(accesses)
 	latest := slices.IndexFunc(accesses, func(c loggedCall) bool { return c.txn == txns[0] })
@@ -39,5 +46,7 @@ func (d *Driver) suspects() []txnproto.TxnID {
 			txns = append(txns, c.txn)
 		}
 	}
-	return txns
+	// The library of a file repeats their calls, which are logged only when they return.
+	waiting := d.Stuck()
+	return append(txns, waiting[:min(most, len(waiting))]...)
 }

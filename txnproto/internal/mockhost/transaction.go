@@ -17,11 +17,17 @@ type transaction struct {
 	ops    []txnproto.Op
 	next   int           // in ops
 	buffer []txnproto.Op // the writes that are still to be flushed
+	// unanswered has the operations that have not been granted, and will not be if the attempt has aborted.
+	unanswered []txnproto.Op
 
-	busy       bool // an operation has not been granted, and will not be if the attempt has aborted
-	committing bool // it has asked to commit
+	committing bool // all its operations have been granted
+	requested  bool // it has taken a step of its commit
 	told       bool // a shard has finished it at its client's request, so that the client sends no more operations
 	retried    bool
+	// unopposed is set while nothing excuses a wait or an abort of the attempt; see Execution.checkUnopposed.
+	unopposed bool
+	earlier   *transaction // the attempt that it retries, or nil
+	leaders   uint64       // the number of leader changes before it began
 }
 
 func (t *transaction) aborted() bool { return t.a != nil && t.a.Outcome == txnproto.Aborted }
@@ -33,7 +39,7 @@ func (t *transaction) allows(s Step) bool {
 	b := t.a.branches[s.Shard]
 	switch s.Kind {
 	case StepOp:
-		return t.next < len(t.ops) && !t.busy && (!t.aborted() || t.mayArriveLate())
+		return t.next < len(t.ops) && (!t.isBusy() || t.mayPipeline()) && (!t.aborted() || t.mayArriveLate())
 	case StepCommit:
 		_, ok := t.nextOfCommit()
 		return ok
@@ -48,13 +54,50 @@ func (t *transaction) allows(s Step) bool {
 	case StepPrepare:
 		return t.committing && t.nextWrite(s.Shard) < 0 && b.isIdle() && !b.left
 	case StepInstall, StepFinish:
-		return b != nil && b.stage != ended && t.mayEnd(s, b)
+		if b == nil {
+			return s.Kind == StepFinish && t.mayFinishUnasked(s.Shard)
+		}
+		return b.stage != ended && t.mayEnd(s, b)
 	default:
 		return false
 	}
 }
 
+// eachAllowed visits the steps that t can take now. earlier is the attempt that it could retry, or 0.
+func (t *transaction) eachAllowed(earlier int, visit func(Step)) {
+	for kind := range StepFinish + 1 {
+		s, shards := Step{Kind: kind, Txn: t.number}, 1
+		if kind == StepRetry {
+			s.Earlier = earlier
+		} else if kind >= StepFlush {
+			shards = len(t.e.Shards)
+		}
+		for ; int(s.Shard) < shards; s.Shard++ {
+			if t.allows(s) {
+				visit(s)
+			}
+		}
+	}
+}
+
 func (b *branch) isIdle() bool { return b != nil && b.stage == running && !b.wait }
+
+func (t *transaction) isBusy() bool { return len(t.unanswered) > 0 }
+
+// mayPipeline reports whether the next operation can run beside the unanswered ones, on another shard.
+func (t *transaction) mayPipeline() bool {
+	next := t.ops[t.next]
+	isBarrier := func(op txnproto.Op) bool { return op.Kind == txnproto.Scan || op.Try || isUndo(op) }
+	return t.e.given.Pipelined && !isBarrier(next) && !slices.ContainsFunc(t.unanswered, func(op txnproto.Op) bool {
+		return isBarrier(op) || t.e.ShardOf(op.Key) == t.e.ShardOf(next.Key)
+	})
+}
+
+// mayFinishUnasked reports whether an abort can overtake the attempt's first operation on a shard, while that waits for a
+// CPU. The controller then gets only the finish.
+func (t *transaction) mayFinishUnasked(shard txnproto.ShardID) bool {
+	return t.aborted() && t.allows(Step{Kind: StepOp}) && t.e.ShardOf(t.ops[t.next].Key).id == shard
+}
 
 func (t *transaction) mayRetry(earlier int) bool {
 	return earlier > 0 && earlier <= len(t.e.txns) && t.e.txns[earlier-1].aborted() && !t.e.txns[earlier-1].retried
@@ -63,9 +106,15 @@ func (t *transaction) mayRetry(earlier int) bool {
 // mayArriveLate reports whether the next operation can have been on its way when the attempt aborted.
 func (t *transaction) mayArriveLate() bool { return !t.told && !t.e.Protocol.Sequenced }
 
-// mayAbandon is false for a commit on one shard, which only that shard decides.
 func (t *transaction) mayAbandon() bool {
-	return t.a.Outcome == txnproto.Undecided && !t.e.Protocol.Sequenced && (!t.committing || len(t.a.participants()) > 1 || !t.hasPrepared())
+	switch {
+	case t.a.Outcome != txnproto.Undecided:
+		return false
+	case t.e.Protocol.Sequenced: // Only its program can roll it back.
+		return t.next > 0 && !t.isBusy() && !t.hasPrepared()
+	default: // Only its shard decides a commit on one shard.
+		return !t.committing || len(t.a.participants()) > 1 || !t.hasPrepared()
+	}
 }
 
 func (t *transaction) hasPrepared() bool {
@@ -73,8 +122,7 @@ func (t *transaction) hasPrepared() bool {
 }
 
 func (t *transaction) isOver() bool {
-	return t.a != nil && t.a.Outcome != txnproto.Undecided && (t.told || !t.aborted()) &&
-		!slices.ContainsFunc(t.a.branches, func(b *branch) bool { return b != nil && b.stage != ended })
+	return t.a != nil && t.a.Outcome != txnproto.Undecided && (t.told || !t.aborted()) && !t.a.isOpen()
 }
 
 func (t *transaction) hasAllVotes() bool {
@@ -124,6 +172,7 @@ func (t *transaction) take(s Step) {
 		t.begin(s.Earlier)
 	}
 	shard, b := t.e.Shards[s.Shard], t.a.branches[s.Shard]
+	t.requested = t.requested || s.Kind >= StepDecide && !t.aborted()
 	switch s.Kind {
 	case StepOp:
 		t.issue()
@@ -132,17 +181,18 @@ func (t *transaction) take(s Step) {
 			t.take(next)
 		}
 	case StepAbort:
-		t.a.Outcome = txnproto.Aborted
+		t.abandon()
 		for _, each := range t.e.Shards {
 			t.finish(each)
 		}
 	case StepAbandon:
-		t.a.Outcome = txnproto.Aborted
+		t.abandon()
 	case StepDecide:
 		t.decide()
 	case StepFlush:
 		i := t.nextWrite(s.Shard)
 		op := t.buffer[i]
+		op.Beside = len(t.a.participants()) > 1
 		t.buffer = slices.Delete(t.buffer, i, i+1)
 		shard.Access(t.a, op, func(txnproto.Answer) {}, func(txnproto.AbortReason) {})
 	case StepPrepare:
@@ -154,18 +204,32 @@ func (t *transaction) take(s Step) {
 		}
 		shard.Install(t.a)
 	case StepFinish:
+		if b == nil {
+			shard.newBranch(t.a)
+		}
 		t.finish(shard)
 	default: // It has begun.
 	}
 }
 
+func (t *transaction) abandon() {
+	for _, b := range t.a.branches {
+		if b != nil && !t.requested && !t.aborted() {
+			b.left = false // The client gives up instead of committing.
+		}
+	}
+	t.a.Outcome = txnproto.Aborted
+}
+
 func (t *transaction) begin(earlier int) {
+	t.e.noteBegin(t)
+	t.leaders = t.e.leaderChanges()
 	if earlier == 0 {
 		t.a = t.e.Begin(txnproto.RequestID(t.e.lastTxn+1), nil)
 	} else {
-		aborted := t.e.txns[earlier-1]
-		aborted.retried = true
-		t.a = t.e.Begin(aborted.a.Request, aborted.a)
+		t.earlier = t.e.txns[earlier-1]
+		t.earlier.retried = true
+		t.a = t.e.Begin(t.earlier.a.Request, t.earlier.a)
 	}
 	t.e.declare(t.a, t.ops)
 }
@@ -176,15 +240,34 @@ func (t *transaction) issue() {
 	if t.next == 0 {
 		requests = t.e.preliminaries(t.a, t.ops)
 	}
-	op := t.ops[t.next]
-	if t.next++; op.Kind.Writes() {
+	if t.next > 0 && slices.ContainsFunc(t.ops, isUndo) {
+		t.a.Savepoint()
+	}
+	given := t.ops[t.next]
+	t.next, t.unanswered = t.next+1, append(t.unanswered, given)
+	op := given
+	op.Beside = t.e.given.Pipelined && len(t.e.Shards) > 1
+	if op.Kind.Writes() {
 		op.Value = txnproto.Value(10*int(t.a.ID) + t.next) // Each write has its own value.
 	}
-	if !t.e.given.Buffered || t.keepInBuffer(&op) {
+	if isUndo(op) {
+		t.undo(int(op.Value))
+	} else if !t.e.given.Buffered || t.keepInBuffer(&op) {
 		requests = append(requests, t.e.requestsOf(op)...)
 	}
-	t.busy = true
-	t.send(requests)
+	t.send(given, requests)
+}
+
+// undo rolls back so many operations before the current one. Each but the first has a savepoint.
+func (t *transaction) undo(operations int) {
+	if t.a.save == 0 {
+		return
+	}
+	save := max(1, t.a.save-operations)
+	for _, shard := range t.e.Shards {
+		shard.RollbackTo(t.a, save)
+	}
+	t.a.forgetReads(save)
 }
 
 // keepInBuffer follows the table in txnproto/client/buffered.go. It changes op to what is sent at once, and reports whether
@@ -205,10 +288,10 @@ func (t *transaction) keepInBuffer(op *txnproto.Op) bool {
 	return !buffered
 }
 
-// send makes one request after another.
-func (t *transaction) send(requests []request) {
+// send makes one request of an operation after another.
+func (t *transaction) send(op txnproto.Op, requests []request) {
 	if len(requests) == 0 {
-		t.onResult()
+		t.onResult(op)
 		return
 	}
 	r := requests[0]
@@ -216,22 +299,31 @@ func (t *transaction) send(requests []request) {
 		return // The shard has aborted the attempt already.
 	}
 	r.at.Access(t.a, r.op, func(v txnproto.Answer) {
-		if v.IsGranted() && !t.aborted() {
-			t.send(requests[1:])
+		if _, refused := v.Refused(); refused && !t.aborted() {
+			t.onResult(op)
+		} else if v.IsGranted() && !t.aborted() {
+			t.send(op, requests[1:])
 		}
 	}, func(txnproto.AbortReason) {})
 }
 
-func (t *transaction) onResult() {
-	ahead := t.ops[t.next:]
-	t.e.grown(t.a, &t.ops[t.next-1], ahead, func(s *Shard) { s.Shrink(t.a, ahead) })
-	if t.busy = t.aborted(); t.busy || len(ahead) > 0 {
+func (t *transaction) onResult(op txnproto.Op) {
+	i := slices.Index(t.unanswered, op)
+	ahead := slices.Concat(t.unanswered[:i], t.unanswered[i+1:], t.ops[t.next:])
+	if !isUndo(op) {
+		t.e.grown(t.a, &op, ahead, func(s *Shard) { s.Shrink(t.a, ahead) })
+	}
+	if t.aborted() {
+		return
+	}
+	if t.unanswered = slices.Delete(t.unanswered, i, i+1); len(ahead) > 0 {
 		return
 	}
 	t.committing = true
 	for _, op := range t.buffer {
 		t.a.buffered = append(t.a.buffered, t.e.ShardOf(op.Key).id)
 	}
+	t.e.forgo(t.a)
 	t.e.beginCommit(t.a)
 }
 
@@ -256,7 +348,9 @@ func (t *transaction) decide() {
 func (t *transaction) finish(shard *Shard) {
 	if t.aborted() && !t.told {
 		t.told = true
-		t.e.forgo(t.a)
+		if !t.committing {
+			t.e.forgo(t.a)
+		}
 	}
 	if b := t.a.branches[shard.id]; b != nil && b.left {
 		shard.leave(t.a)

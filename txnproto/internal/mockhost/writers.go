@@ -14,6 +14,7 @@ var ErrUnorderedWrites = errors.New("unordered writes")
 type rivals struct {
 	first, second *Attempt
 	key           txnproto.Key
+	shard         txnproto.ShardID
 }
 
 // noteRivals is called before b joins the prepared branches.
@@ -24,7 +25,7 @@ func (s *Shard) noteRivals(b *branch) {
 	for _, other := range s.prepared {
 		for _, p := range b.tx.Puts {
 			if !other.logged && other.tx.Put(p.Key) != nil { // Once a commit is in the log, its order is fixed.
-				s.d.rivals = append(s.d.rivals, rivals{other.attempt, b.attempt, p.Key})
+				s.d.rivals = append(s.d.rivals, rivals{other.attempt, b.attempt, p.Key, s.id})
 			}
 		}
 	}
@@ -38,6 +39,7 @@ func (e *Execution) CheckWriters() error {
 			err := fmt.Errorf("%w: %v and %v are prepared at once, and both write key %d, so replicas can install them in different orders: "+
 				"make one wait or abort, or %s", ErrUnorderedWrites, r.first.ID, r.second.ID, r.key,
 				Term(e.Protocol, "set Protocol.Versioning", "declare versions"))
+			e.blame(e.lastAnswer(r.second.ID, r.shard), "%v has prepared a write of key %d", r.first.ID, r.key)
 			return e.withCalls(err, r.first.ID, r.second.ID)
 		}
 	}
