@@ -69,8 +69,8 @@ type Exposer interface {
 //  4. If the controller has its own queues, recheck them in both Timer and Finish: removing a waiter
 //     can unblock those behind it.
 //
-// Prepare can wait for a timer in the same way, even without contention. While the conformance suite
-// explores interleavings, time advances only when a Prepare waits or every transaction is blocked.
+// Prepare can wait for a timer in the same way, even without contention. In the conformance suite, a timer
+// can expire at any step.
 // bounded_test.go and queue_test.go in txnproto/conformance are examples.
 type Timed interface {
 	// Timer is called when the timer that was set with arg expires.

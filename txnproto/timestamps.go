@@ -3,7 +3,8 @@ package txnproto
 import "strings"
 
 // Draws is the set of points at which a protocol's transactions allocate timestamps. If it is 0,
-// Txn.TS and Txn.FirstTS follow the start order and cost nothing.
+// Txn.TS and Txn.FirstTS follow the start order and cost nothing. That is fair only if they decide no conflict;
+// see UsedTimestamps in package conformance.
 //
 // A protocol that allocates only at the start of a request or attempt (DrawsFirst, DrawsBegin) must
 // tolerate clock skew. One that allocates at other points needs Protocol.ClockCommit to run with

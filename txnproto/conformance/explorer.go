@@ -198,7 +198,7 @@ func (x explorer) explain(failed *mockhost.Execution, failure error) error {
 		if errors.As(err, new(*userbug.Error)) {
 			panics++
 		}
-		if err == nil || hangs || classOf(err) != classOf(failure) {
+		if err == nil || hangs || !isSameFailure(err, failure) {
 			return false
 		}
 		failed, failure = e, err
@@ -212,7 +212,7 @@ func (x explorer) explain(failed *mockhost.Execution, failure error) error {
 		}
 	}
 	// The textbook's notation has a better view, with the state of the protocol, but that judges only these failures.
-	visible := isPanic(failure) || errors.As(failure, new(anomalyError)) || errors.Is(failure, mockhost.ErrStuck)
+	visible := errors.As(failure, new(anomalyError)) || errors.Is(failure, mockhost.ErrStuck)
 	if text := failed.Textbook(); text != "" && visible {
 		return &replayError{replay{steps: text}, failure}
 	}
@@ -224,15 +224,15 @@ func isHang(err error) bool {
 	return ok && bug.Hang
 }
 
-// classOf tells failures apart, so that shrinking does not slip from one bug to another.
-func classOf(err error) int {
-	classes := []bool{isPanic(err), errors.As(err, new(anomalyError))}
-	for _, class := range []error{
+// isSameFailure tells failures apart, so that shrinking does not slip from one bug or anomaly to another.
+func isSameFailure(a, b error) bool {
+	anomalyA, _ := errors.AsType[anomalyError](a)
+	anomalyB, _ := errors.AsType[anomalyError](b)
+	classes := []error{
 		mockhost.ErrStuck, mockhost.ErrFalseDeadlock, mockhost.ErrUnorderedWrites, mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrLeak,
-	} {
-		classes = append(classes, errors.Is(err, class))
 	}
-	return slices.Index(classes, true)
+	return isPanic(a) == isPanic(b) && anomalyA.title == anomalyB.title &&
+		!slices.ContainsFunc(classes, func(class error) bool { return errors.Is(a, class) != errors.Is(b, class) })
 }
 
 // hints explains what is left in a shrunk schedule, beyond the steps of a textbook.

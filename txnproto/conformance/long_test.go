@@ -33,7 +33,7 @@ func TestExplorerHasNoFalseAlarms(t *testing.T) {
 			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}
 			for _, c := range explorerOf(p, search).checks() {
 				// The other checks draw nothing.
-				if !slices.Contains([]string{propertyAlone, propertySchedules, propertyConflicts, propertyRandom, propertyRecovery}, c.property) {
+				if c.name == "pairs of operations" || !slices.Contains([]string{propertyAlone, propertySchedules, propertyConflicts, propertyRandom, propertyRecovery}, c.property) {
 					continue
 				}
 				if err := c.runGuarded(); err != nil && !errors.As(err, new(notExercised)) {

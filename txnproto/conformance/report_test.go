@@ -125,7 +125,7 @@ var typicalBugs = []struct {
 	{keepsOnAbort, "does Finish release everything", "T2 has already ended"},
 	{noWakeup, "T1 waits for key 2, blocked by T2, which has already ended", "T2 has already ended, but T1 was never woken"},
 	{uncheckedUpgrade, "FAILED: lost update", "check FAILED"},
-	{shortReadLocks, "FAILED: read skew", "check FAILED"},
+	{shortReadLocks, "FAILED: lost update", "check FAILED"},
 	{resolvesTwice, "panic in conformance.(*waitDie).Finish (report_test.go:", ""},
 }
 

@@ -30,10 +30,14 @@ func newTestCommand(env *environment) *cobra.Command {
 		Use:   "test FILE | PROTOCOL",
 		Short: "Find the bugs of a protocol, and the schedules that show them",
 		Long: `Test a protocol in a file, which runs with your rights, or a registered one. The
-test tries every interleaving of the textbook anomalies, random schedules and
-leader changes, checks that the protocol is deterministic, and runs a short
-fuzz. It prints a line for each property, and then the shortest failure with a
-command that replays it. What a file prints is shown only with --only.
+test tries every order of the steps of small cases, and random schedules with
+all that the simulator may do to a protocol, including leader changes. It also
+checks that the protocol is deterministic, and runs a short fuzz. It prints a
+line for each property, and then the shortest failure with a command that
+replays it. What a file prints is shown only with --only.
+
+If your protocol passes, and has no declaration for reads or writes, the test
+is repeated to find those with which it passes too.
 
 The exit code is 1 if a property fails or the code does not load, and 2 if the
 test cannot be run. A skipped property does not fail.`,
@@ -54,7 +58,7 @@ test cannot be run. A skipped property does not fail.`,
 	}
 	c.Flags().StringArrayVar(&cmd.params, "param", nil, "a parameter of the protocol, as `name=value`; may be repeated")
 	textVar(c, &cmd.only, "only", "the name of a property", "check only this `property`")
-	countVar(c, &cmd.schedules, "schedules", 1, 100_000_000, "search this `number` of random schedules, and as many with leader changes")
+	countVar(c, &cmd.schedules, "schedules", 1, 100_000_000, "search this `number` of small random schedules, as many with leader changes, and longer ones in proportion")
 	countVar(c, &cmd.seed, "seed", 0, 1_000_000_000, "draw the random schedules from this `seed`")
 	choiceVar(c, &cmd.format, "format", []string{"text", "json"}, "output `format`: text or json")
 	return c

@@ -83,7 +83,7 @@ func TestEndlessLoopInGo(t *testing.T) {
 
 func TestTestOfRegisteredProtocols(t *testing.T) {
 	p := program{t, t.TempDir(), ""}
-	p.run(0, words("test 2pl-nowait"), "skipped starvation it can abort the oldest request", "2pl-nowait passes 18 properties")
+	p.run(0, words("test 2pl-nowait"), "skipped starvation it can abort the oldest request", "skipped wakeups no transaction waits", "2pl-nowait passes 17 properties")
 	p.run(0, words("test spanner"), "skipped wakeups a system needs the whole cluster", "spanner passes 2 properties")
 	p.run(2, words("test 2pl --only speed"), `only: "speed" is not a property: want one of single-transaction,`)
 	p.run(2, words("test 2pl --param victim=me"), "victim")

@@ -3,6 +3,7 @@
 package extended_test
 
 import (
+	"fmt"
 	"math"
 	"testing"
 )
@@ -26,6 +27,26 @@ func TestExamplesMatchTheBuiltIns(t *testing.T) {
 		}
 		if t.Logf("%s has %.3f times the throughput of %s", file, own/theirs, builtIn); !(math.Abs(own/theirs-1) <= 0.05) {
 			t.Error("want a difference of at most 5%")
+		}
+	}
+}
+
+func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
+	needs(t, "javac", "c++")
+	p := withStarter(t)
+	p.run(0, words("new J.java"))
+	p.run(0, words("new c.cpp"))
+	p.build("c")
+	files := []string{"./mine.py", "./J.java", "./c"}
+	for name := range examples {
+		files = append(files, examplePath(name))
+	}
+	for _, file := range files {
+		for seed := range 20 {
+			// The other properties that can fail draw nothing.
+			for _, property := range []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery"} {
+				p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed), file))
+			}
 		}
 	}
 }

@@ -33,6 +33,7 @@ func TestWrongProtocolsFail(t *testing.T) {
             self.queues[key] = [r for r in self.queues[key] if r[0] is not tx]
         return GRANTED
     def finish`
+	const endlessTimer = "    def beat(self): self.after(0.01, self.beat)\n"
 	for _, c := range []struct {
 		name, example, property, message string
 		mostSteps                        int
@@ -43,7 +44,10 @@ func TestWrongProtocolsFail(t *testing.T) {
 		{"converging waits", "deadlock_detection", "larger-schedules", "false deadlock", 12, []string{"if blocker not in seen", "if blocker in seen: return [start]\n                if blocker not in seen"}},
 		{"sixteen versions", "multiversion", "larger-schedules", "ValueError", 40, []string{"oldest = self.oldest_ts()", "del versions[:-16]; return"}},
 		{"no cycle", "", "larger-schedules", "false deadlock", 4, []string{`abort("wait-die")`, `abort("deadlock")`}},
-		{"blind writers", "optimistic", "larger-schedules", "unordered writes", 8, []string{"tx.writes & other.keys", "tx.writes & other.reads", `reads="validated"`, `isolation="read-uncommitted"`}},
+		{"endless timer", "", "release", "a timer is set again for ever", 3, []string{"    def finish", endlessTimer + "    def finish", "        for key in tx.keys", "        self.beat()\n        for key in tx.keys"}},
+		{"pages", "", "no-false-conflicts", "no other transaction uses its keys", 4, []string{"(op.key, [])", "(op.key // 8, [])", "pop(key)", "pop(key // 8, [])", "queues[key]", "queues[key // 8]"}},
+		{"delete as a read", "", "larger-schedules", "^^ wrong: T", 8, []string{"op.exclusive or", `op.exclusive and op.kind != "delete" or`}},
+		{"retries before the horizon", "timestamp_ordering", "recovery", "is aborted (leader-change)", 9, []string{"tx.ts <= self.horizon", "tx.first_ts <= self.horizon"}},
 		{"local detector", "deadlock_detection", "larger-schedules", "a deadlock across the shards", 6, []string{"self.tell(DETECTOR", "self.tell(self.shard"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -59,6 +63,24 @@ func TestWrongProtocolsFail(t *testing.T) {
 			p.run(1, shell.Split(got.Replay)[1:], c.message)
 			p.run(0, words("schedule --protocol 2pl", got.Schedule), "PASSED")
 		})
+	}
+}
+
+func TestLackingDeclarationsAreNamed(t *testing.T) {
+	const want = `also pass with reads="locked", writes="deferrable"`
+	withStarter(t, `, reads="locked", writes="deferrable"`, "").run(0, words("test mine.py --schedules 500"), want)
+}
+
+func TestNothingIsClaimedWithoutCommits(t *testing.T) {
+	p := withStarter(t, "return GRANTED", `return abort("no-wait")`)
+	var report prototest.Report
+	if err := json.Unmarshal([]byte(p.run(1, words("test mine.py --format json"))), &report); err != nil {
+		t.Fatal(err)
+	}
+	for _, got := range report.Properties {
+		if got.Status == prototest.Passed && got.Name != "determinism" {
+			t.Errorf("%s has passed: %s", got.Name, got.Detail)
+		}
 	}
 }
 
@@ -89,5 +111,5 @@ func TestFlagsOfClusterSchedules(t *testing.T) {
 		t.Errorf("the calls are not aligned:\n%s", out)
 	}
 	p.run(0, words("schedule --protocol 2pl-nowait --format json", schedule), `"s1 T2 Access(update 0) = abort: no-wait"`)
-	p.run(0, words("test 2pl --only recovery --schedules 50 --seed 3"), "not a proof: it tried 50 random schedules")
+	p.run(0, words("test 2pl --only recovery --schedules 50 --seed 3"), "not a proof: it tried all orders of 2 small cases, and 51 random schedules")
 }

@@ -14,7 +14,7 @@ import (
 type Enumeration struct {
 	// Programs has the operations. A transaction with a StepAbort there rolls back instead of committing.
 	Programs Schedule
-	// Steps are the kinds to choose from. Without StepDecide, the end of a commit is a single step.
+	// Steps are the kinds to choose from. Without StepDecide, the last vote decides a commit, and its end is a single step.
 	Steps StepKinds
 	// Aborts lets a client give up. An order has at most one such abort or leader change.
 	Aborts bool
@@ -80,6 +80,11 @@ func (n *Enumeration) await(e *Execution, withFaults, withTick bool) []Step {
 	for range maxEvents {
 		if e.deliverAll(); e.Protocol.Sequenced { // Its epochs would multiply the orders.
 			e.settle()
+		}
+		for _, t := range e.txns {
+			if !n.Steps.Has(StepDecide) && t.a != nil && len(t.a.participants()) > 1 {
+				e.try(Step{Kind: StepDecide, Txn: t.number})
+			}
 		}
 		mayTick := e.failure == nil && e.Loop.Len() > 0 && e.Loop.NextAt() <= deadline && len(e.Stuck()) > 0
 		options := n.options(e, withFaults)

@@ -65,8 +65,14 @@ func (t *transaction) allows(s Step) bool {
 
 // eachAllowed visits the steps that t can take now. earlier is the attempt that it could retry, or 0.
 func (t *transaction) eachAllowed(earlier int, visit func(Step)) {
-	for kind := range StepFinish + 1 {
-		s, shards := Step{Kind: kind, Txn: t.number}, 1
+	last := StepFinish
+	if !t.committing && !t.aborted() { // This only saves time.
+		last = StepAbandon
+	}
+	s := Step{Txn: t.number}
+	for kind := range last + 1 {
+		s.Kind, s.Earlier, s.Shard = kind, 0, 0
+		shards := 1
 		if kind == StepRetry {
 			s.Earlier = earlier
 		} else if kind >= StepFlush {
