@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 
+	"interleave/internal/base/protofile"
+	"interleave/internal/check/property"
 	"interleave/txnproto"
 	"interleave/txnproto/internal/mockhost"
 )
@@ -41,12 +43,13 @@ func (x explorer) declarations() (names []string) {
 	if isBuiltin(x.p) || p.System != nil || p.Sequenced {
 		return nil
 	}
+	x.search.Schedules = max(x.search.Schedules, property.DefaultSearch.Schedules) // A shorter one would name unsafe declarations.
 	forWrites, forReads := []declaration{{writes: p.Writes}}, []declaration{{reads: p.Reads, dropReadOnly: p.DropReadOnly}}
 	if p.Writes == txnproto.WritesImmediate && !p.ComputesCommitTS && !p.Declares {
 		forWrites = slices.Insert(forWrites, 0, x.declarationForWrites())
 	}
 	if p.Reads == txnproto.ReadsAsked {
-		forReads = slices.Concat(readDeclarations, forReads)
+		forReads = slices.Concat(x.declarationsForReads(), forReads)
 	}
 	for _, writes := range forWrites {
 		for _, reads := range forReads {
@@ -63,15 +66,25 @@ func (x explorer) declarations() (names []string) {
 
 func (d declaration) name(p *txnproto.Protocol) string { return mockhost.Term(p, d.inGo, d.inFile) }
 
-// declarationForWrites tells the two apart by whether an operation can hold up a write.
+// declarationsForReads leaves out those that misdescribe the protocol, even if they would pass.
+func (x explorer) declarationsForReads() []declaration {
+	file, locks := protofile.Named(x.p.Name), !x.grants("r1(k0) w2(k0) a1 a2")
+	return slices.DeleteFunc(slices.Clone(readDeclarations), func(d declaration) bool {
+		return d.reads == txnproto.ReadsFinal && locks || d.reads == txnproto.ReadsValidated && file != nil && !file.Prepares
+	})
+}
+
 func (x explorer) declarationForWrites() declaration {
-	for _, steps := range []string{"b1 b2 rmw1(k0) w2(k0) a1 a2", "b1 b2 rmw2(k0) w1(k0) a1 a2"} {
-		e, err := x.try(mockhost.Schedule{Shards: 1, Steps: mockhost.MustParseSteps(steps)})
-		if err != nil || slices.ContainsFunc(e.Decisions(), func(d mockhost.Decision) bool { return !d.Answer.IsGranted() }) {
-			return writesDeferrable
-		}
+	if x.grants("b1 b2 rmw1(k0) w2(k0) a1 a2") && x.grants("b1 b2 rmw2(k0) w1(k0) a1 a2") {
+		return writesAtPrepare
 	}
-	return writesAtPrepare
+	return writesDeferrable
+}
+
+// grants reports whether the protocol grants all operations of some steps at once.
+func (x explorer) grants(steps string) bool {
+	e, err := x.try(mockhost.Schedule{Shards: 1, Steps: mockhost.MustParseSteps(steps)})
+	return err == nil && !slices.ContainsFunc(e.Decisions(), func(d mockhost.Decision) bool { return !d.Answer.IsGranted() })
 }
 
 // passes runs all checks that a declaration can affect.

@@ -252,6 +252,7 @@ func (x explorer) hints(s mockhost.Schedule, failure error) (hints []string) {
 		"The writes of a prepared transaction can be read before its finish.")
 	add(s.Has(mockhost.StepLeader), "A new leader has lost all state: see txnproto.Recoverer and Host.NewestTS.",
 		"A new leader has lost all state: see recover, horizon and reset.")
+	add(x.freedoms.Steps.Has(mockhost.StepLeader) && !s.Has(mockhost.StepLeader), "It fails without a leader change too.", "")
 	declares := x.under.DropReadOnly || x.under.Reads != txnproto.ReadsAsked
 	// Without the shortcuts, a new leader aborts more.
 	if declares && errors.As(failure, new(anomalyError)) && !s.Has(mockhost.StepLeader) {

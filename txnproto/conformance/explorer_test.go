@@ -48,6 +48,8 @@ func TestOrderOfSteps(t *testing.T) {
 		"cluster(2): w1(k0) w1(k1) prepare1(s2) prepare1(s1) decide1 a1 finish1(s2) install1(s1)":   "a1",
 		"cluster(1): w1(k0) w2(k1) prepare1(s1) prepare2(s1) install2(s1) install1(s1) finish2(s1)": "install2(s1) finish2(s1)",
 		"cluster(2,buffered): r1(k0) w1(k1) prepare1(s2) prepare1(s1) flush1(s2) flush1(s1)":        "prepare1(s2) flush1(s1)",
+		"cluster(2,pipelined): b1 w2(k0) r1(k0) r1(k1) r1(k2)":                                      "r1(k2)",
+		"cluster(2,pipelined): b1 w2(k0) r1(k0) r1(k1) c2 undo1(2) c1":                              "r1(k1) c1",
 		"cluster(2): r1(k0) abandon1 r1(k1) r1(k2)":                                                 "r1(k2)",
 		"cluster(1): r1(k0) prepare1(s1) tick retry2(T1) r2(k0)":                                    "prepare1(s1) retry2(T1)",
 	} {

@@ -25,6 +25,7 @@ func Replay(p *txnproto.Protocol, text string) (*property.Replay, error) {
 	}
 	x.demands = mockhost.Demands{Alone: true, Disjoint: true, Wakeups: true}
 	scans := slices.ContainsFunc(s.Steps, func(step mockhost.Step) bool { return step.Op.Kind == txnproto.Scan })
+	limitsWaits := slices.ContainsFunc(s.Steps, func(step mockhost.Step) bool { return step.Op.Wait != txnproto.WaitBlock || step.Op.Timeout != 0 })
 	switch f := x.freedoms; {
 	case p.System != nil:
 		return nil, fmt.Errorf("%s is a system with its own commit protocol: want a schedule without cluster(…)", p.Name)
@@ -36,6 +37,8 @@ func Replay(p *txnproto.Protocol, text string) (*property.Replay, error) {
 		return nil, fmt.Errorf("%s locks in advance: want a schedule without pipelined", p.Name)
 	case s.Skewed && !f.Skew:
 		return nil, fmt.Errorf("%s takes no timestamps from clocks: want a schedule without skewed", p.Name)
+	case limitsWaits && !f.WaitClauses:
+		return nil, fmt.Errorf("%s has no wait clauses: want a schedule without nowait and timeout", p.Name)
 	case scans && !f.Scans:
 		return nil, fmt.Errorf("%s has no method scan: want a schedule without range reads", p.Name)
 	}

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
@@ -72,13 +71,21 @@ func TestFirstWrongDecisionIsMarked(t *testing.T) {
 		p              *txnproto.Protocol
 		schedule, want string
 	}{
-		{waitDieWith(shortReadLocks), "r1(k0) r2(k0) w2(k0) c2 w1(k0) c1", "T2 Access(update 0) = granted\n^^ wrong: T1 has read key 0, and has not finished"},
-		{txnproto.MustProtocol("broken-to-no-check"), "b1 r2(k0) w1(k0) w1(k1) c1 r2(k1) c2", "T1 Access(update 0) = granted\n^^ wrong: T2 has read key 0, so this puts T2 before the older T1"},
-		{txnproto.MustProtocol("broken-occ-skips-read-set"), "r1(k0) r1(k1) w1(k0) r2(k0) r2(k1) w2(k1) c1 c2", "T2 Prepare = granted\n^^ wrong: T1 has committed a newer version of key 0 than T2 has read"},
-		{waitDieWith(neverDies), "w1(k0) w2(k1) w1(k1) w2(k0)", "T2 Access(update 0) = waiting\n^^ wrong: this wait closes the cycle"},
-		{queueProtocol("deaf", true), "r1(k0) w2(k0) r3(k0) tick", "T2 Finish(aborted)\n^^ wrong: it does not wake T3"},
+		{waitDieWith(shortReadLocks), "cluster(1): r1(k0) r2(k0) w2(k0) c2 w1(k0) c1", "T2 Access(update 0) = granted\n^^ wrong: T1 has read key 0, and has not finished"},
+		{txnproto.MustProtocol("broken-to-no-check"), "cluster(1): b1 r2(k0) w1(k0) w1(k1) c1 r2(k1) c2", "T1 Access(update 0) = granted\n^^ wrong: T2 has read key 0, so this puts T2 before the older T1"},
+		{txnproto.MustProtocol("broken-occ-skips-read-set"), "cluster(1): r1(k0) r1(k1) w1(k0) r2(k0) r2(k1) w2(k1) c1 c2", "T2 Prepare = granted\n^^ wrong: T1 has committed a newer version of key 0 than T2 has read"},
+		{
+			badRecoveries()[0], "cluster(2): r1(k1) w1(k0) prepare1(s1) prepare1(s2) decide1 leader(s1) leader(s2) w2(k1) r2(k0) c1 c2",
+			"T2 Access(read 0) = granted\n^^ wrong: T1 has written key 0, and the new leader has recovered it",
+		},
+		{
+			txnproto.MustProtocol("broken-si-no-wait"), "cluster(2): w1(k0) w1(k1) prepare1(s1) prepare1(s2) decide1 finish1(s1) r2(k0) r2(k1) c1 c2",
+			"T2 Access(read 1) = granted\n^^ wrong: T1 has prepared a write of key 1 that is in the snapshot of T2",
+		},
+		{waitDieWith(neverDies), "cluster(1): w1(k0) w2(k1) w1(k1) w2(k0)", "T2 Access(update 0) = waiting\n^^ wrong: this wait closes the cycle"},
+		{queueProtocol("deaf", true), "cluster(1): r1(k0) w2(k0) r3(k0) tick", "T2 Finish(aborted)\n^^ wrong: it does not wake T3"},
 	} {
-		r, err := Replay(c.p, "cluster(1): "+c.schedule)
+		r, err := Replay(c.p, c.schedule)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -88,30 +95,6 @@ func TestFirstWrongDecisionIsMarked(t *testing.T) {
 		}
 		if got := strings.Join(calls, "\n"); !strings.Contains(got, c.want) || strings.Count(got, "^^") != 1 {
 			t.Errorf("%s: want %q in\n%s", c.p.Name, c.want, got)
-		}
-	}
-}
-
-// undeclared returns a built-in protocol as one of a user, who has declared nothing on reads and writes.
-func undeclared(name string) *txnproto.Protocol {
-	p := declaration{}.applyReads(txnproto.MustProtocol(name))
-	p.Writes = txnproto.WritesImmediate
-	return p
-}
-
-// The answers are the declarations of the built-in protocols.
-func TestLackingDeclarations(t *testing.T) {
-	for name, want := range map[string]string{ // order: the cases are independent
-		"2pl-waitdie": "Reads: ReadsLocked, DropReadOnly: true; Writes: WritesDeferrable",
-		"mvto":        "Reads: ReadsFinal, DropReadOnly: true; Writes: WritesDeferrable",
-		"occ":         "Reads: ReadsValidated; Writes: WritesAtPrepare",
-	} {
-		search := property.Search{Schedules: 1000, Seed: 1}
-		if got := strings.Join(explorerOf(undeclared(name), search).declarations(), "; "); got != want {
-			t.Errorf("%s: got %q, want %q", name, got, want)
-		}
-		if got := explorerOf(txnproto.MustProtocol(name), search).declarations(); got != nil {
-			t.Errorf("%s: got %q for a built-in protocol", name, got)
 		}
 	}
 }

@@ -78,6 +78,7 @@ func (c ageConflict) run(p *txnproto.Protocol) (ofOldest, ofYounger txnproto.Abo
 			return oldest.Reason, younger.Reason, nil
 		}
 		if round == 0 {
+			mockhost.BlameRefusal(d, oldest, fmt.Sprintf("the request of %v is older than that of %v", oldest.ID, younger.ID))
 			firstRound = d.Calls(oldest.ID, younger.ID)
 		}
 		d.GiveUp(younger)

@@ -68,7 +68,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 
 func TestLackingDeclarationsAreNamed(t *testing.T) {
 	const want = `also pass with reads="locked", writes="deferrable"`
-	withStarter(t, `, reads="locked", writes="deferrable"`, "").run(0, words("test mine.py --schedules 500"), want)
+	withStarter(t, `, reads="locked", writes="deferrable"`, "").run(0, words("test mine.py --schedules 100"), want)
 }
 
 func TestNothingIsClaimedWithoutCommits(t *testing.T) {

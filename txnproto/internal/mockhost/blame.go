@@ -37,12 +37,18 @@ func (c *loggedCall) isAnswer() bool {
 	return c.kind == callAccess || c.kind == callPrepare || c.kind == callResolve || c.kind == callKill
 }
 
+// BlameRefusal marks the latest answer that has blocked or aborted an attempt.
+func BlameRefusal(d *Driver, a *Attempt, why string) {
+	d.blame(d.lastCall(func(c loggedCall) bool { return c.txn == a.ID && c.isAnswer() && !c.answer.IsGranted() }), "%s", why)
+}
+
 // A side is one transaction's part in a conflict.
 type side struct {
 	*Attempt
 	writes bool
 	// These are indexes in the log, or its length if there is no such call on the shard of the conflict.
 	accessed, prepared, finished, recovered int
+	deposed                                 int // the first leader change after the access
 }
 
 func (s side) did() string {
@@ -54,10 +60,16 @@ func (s side) did() string {
 
 func (d *Driver) sideOf(txn history.TxnID, k txnproto.Key, writes bool) side {
 	none := len(d.callLog)
-	s := side{Attempt: d.all[txn-1], writes: writes, accessed: none, prepared: none, finished: none, recovered: none}
+	s := side{Attempt: d.all[txn-1], writes: writes, accessed: none, prepared: none, finished: none, recovered: none, deposed: none}
 	var request loggedCall
 	for i, c := range d.callLog {
-		if c.txn != s.ID || c.shard != d.ShardOf(k).id {
+		if c.shard != d.ShardOf(k).id {
+			continue
+		}
+		if c.kind == callNewLeader && s.accessed < i {
+			s.deposed = min(s.deposed, i)
+		}
+		if c.txn != s.ID {
 			continue
 		}
 		if c.kind == callAccess || c.kind == callPrepare {
@@ -97,40 +109,67 @@ func BlameCycle(d *Driver, cycle []history.Edge) {
 // blameConflict judges a conflict on k that orders from before to.
 func (d *Driver) blameConflict(from, to side, k txnproto.Key) blame {
 	p, file := d.Protocol, protofile.Named(d.Protocol.Name)
-	earlier, later := from, to
-	if to.accessed < from.accessed {
-		earlier, later = to, from
-	}
 	decidesOnlyInAccess := file != nil && !file.Prepares
-	isOrdering := p.Draws == txnproto.DrawsBegin && p.Reads != txnproto.ReadsLocked && p.Reads != txnproto.ReadsValidated
 	switch {
 	case p.Sequenced, p.Exposes():
 		return blame{}
-	case isOrdering:
-		// Two writes may also be put in order when they prepare.
-		if from.TS < to.TS || from.writes && to.writes && to.accessed < from.finished {
-			return blame{}
-		}
-		return blame{later.accessed, fmt.Sprintf("%v has %s key %d, so this puts %v before the older %v", earlier.ID, earlier.did(), k, from.ID, to.ID)}
+	case p.Draws == txnproto.DrawsBegin && p.Reads != txnproto.ReadsLocked && p.Reads != txnproto.ReadsValidated:
+		return blameOrdering(from, to, k)
+	case p.Versioning == txnproto.VersionByCommit && p.Draws&txnproto.DrawsBegin != 0:
+		return blameSnapshot(from, to, k, decidesOnlyInAccess)
 	case p.Reads == txnproto.ReadsLocked || p.Family == txnproto.FamilyLocking || decidesOnlyInAccess:
-		if earlier.finished < later.accessed {
-			return blame{}
-		}
-		return blame{later.accessed, earlier.holds(k, later.accessed)}
-	}
-	if earlier, later = from, to; to.prepared < from.prepared {
-		earlier, later = to, from
-	}
-	switch {
-	case later.prepared == len(d.callLog):
-		return blame{}
-	case later.prepared < earlier.finished:
-		return blame{later.prepared, earlier.holds(k, later.prepared)}
-	case later.ID == from.ID && !from.writes:
-		return blame{later.prepared, fmt.Sprintf("%v has committed a newer version of key %d than %v has read", to.ID, k, from.ID)}
+		earlier, later := inOrder(from, to, to.accessed < from.accessed)
+		return earlier.blameWhileOpen(later.accessed, k)
 	default:
+		return blameValidation(from, to, k)
+	}
+}
+
+func inOrder(a, b side, swap bool) (earlier, later side) {
+	if swap {
+		return b, a
+	}
+	return a, b
+}
+
+// blameOrdering requires the order of the timestamps. Two writes may also be put in order when they prepare.
+func blameOrdering(from, to side, k txnproto.Key) blame {
+	if from.TS < to.TS || from.writes && to.writes && to.accessed < from.finished {
 		return blame{}
 	}
+	earlier, later := inOrder(from, to, to.accessed < from.accessed)
+	return blame{later.accessed, fmt.Sprintf("%v has %s key %d, so this puts %v before the older %v", earlier.ID, earlier.did(), k, from.ID, to.ID)}
+}
+
+// blameSnapshot requires that a read sees its snapshot, and that one of two concurrent writers aborts.
+func blameSnapshot(from, to side, k txnproto.Key, decidesOnlyInAccess bool) blame {
+	switch {
+	case !from.writes && to.CommitTS < from.TS:
+		return blame{from.accessed, fmt.Sprintf("%v has prepared a write of key %d that is in the snapshot of %v", to.ID, k, from.ID)}
+	case !from.writes || !to.writes || from.CommitTS < to.TS:
+		return blame{}
+	case decidesOnlyInAccess:
+		return blame{max(from.accessed, to.accessed), fmt.Sprintf("the concurrent %v and %v both write key %d", from.ID, to.ID, k)}
+	default:
+		return blame{max(from.prepared, to.prepared), fmt.Sprintf("the concurrent %v and %v both write key %d", from.ID, to.ID, k)}
+	}
+}
+
+// blameValidation requires that a transaction prepares with current reads, and not beside a prepared rival.
+func blameValidation(from, to side, k txnproto.Key) blame {
+	earlier, later := inOrder(from, to, to.prepared < from.prepared)
+	if later.prepared > earlier.finished && later.ID == from.ID && !from.writes {
+		return blame{later.prepared, fmt.Sprintf("%v has committed a newer version of key %d than %v has read", to.ID, k, from.ID)}
+	}
+	return earlier.blameWhileOpen(later.prepared, k)
+}
+
+// blameWhileOpen blames a call if s should still protect k then. A new leader need not protect reads.
+func (s side) blameWhileOpen(call int, k txnproto.Key) blame {
+	if s.finished < call || !s.writes && s.deposed < call {
+		return blame{}
+	}
+	return blame{call, s.holds(k, call)}
 }
 
 // holds says why s should still protect k at a call.

@@ -94,7 +94,7 @@ func (e *Execution) checkUnopposed(t *transaction) error {
 		why = "all other transactions have ended"
 		hint = fmt.Sprintf("\n  (does %s(%v) release everything?)", Term(e.Protocol, "Finish", "finish"), e.all[len(e.all)-2].Outcome)
 	}
-	e.blame(e.lastCall(func(c loggedCall) bool { return c.txn == t.a.ID && c.isAnswer() && !c.answer.IsGranted() }), "%s", why)
+	BlameRefusal(e.Driver, t.a, why)
 	return e.withCalls(fmt.Errorf("%w: %v %s, although %s%s", ErrFalseConflict, t.a.ID, what, why, hint), e.suspects()...)
 }
 

@@ -55,7 +55,7 @@ var ErrStuck = errors.New("blocked indefinitely")
 
 // NewExecution does not call the protocol yet. After a panic during its run, the execution has the steps so far.
 func NewExecution(p *txnproto.Protocol, s Schedule) *Execution {
-	e := &Execution{protocol: p, given: s, taken: make([]takenStep, 0, 4*len(s.Steps)+8)}
+	e := &Execution{protocol: p, given: s, taken: make([]takenStep, 0, min(4*len(s.Steps)+8, 256))}
 	for range s.txns() {
 		e.addTransaction()
 	}

@@ -11,8 +11,8 @@ import (
 	"interleave/txnproto"
 )
 
-// The limits of a schedule that is read.
-const maxScheduleShards, maxScheduleTxns, maxScheduleSteps = minKeys, 20_000, 500_000
+// The limits of a schedule that is read. They leave room for one of the shape HotRows.
+const maxScheduleShards, maxScheduleTxns, maxScheduleSteps = minKeys, hotRowTxns + 1000, 200_000
 
 var stepNames = [NumStepKinds]string{
 	StepBegin: "b", StepCommit: "c", StepAbort: "a", StepRetry: "retry", StepAbandon: "abandon", StepDecide: "decide", StepFlush: "flush",
@@ -124,8 +124,10 @@ func ParseSchedule(text string) (Schedule, error) {
 			return s, fmt.Errorf("the step %.40q is unknown: want one such as r1(k0), prepare1(s1), leader(s1) or c1", word)
 		case min(step.Shard, step.To) < 0 || int(max(step.Shard, step.To)) >= s.Shards:
 			return s, fmt.Errorf("the step %s is not allowed: want shards from s1 to s%d", word, s.Shards)
-		case step.Op.Key >= maxKeys || step.Op.End > maxKeys || step.Op.Kind == txnproto.Scan && step.Op.End <= step.Op.Key:
+		case step.Op.Key >= maxKeys || step.Op.End > maxKeys:
 			return s, fmt.Errorf("the step %s is not allowed: want keys from k0 up to k%d", word, maxKeys-1)
+		case step.Op.Kind == txnproto.Scan && step.Op.End <= step.Op.Key:
+			return s, fmt.Errorf("the step %s is not allowed: want a range that begins with its lowest key", word)
 		case s.Buffered && (isUndo(step.Op) || step.Op.Try):
 			return s, fmt.Errorf("the step %s is not allowed with buffered writes: want no undo or try", word)
 		case step.Kind <= StepFinish && step.Txn < 1 || step.Txn > txns+1 || step.Earlier > txns:

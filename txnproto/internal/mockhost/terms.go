@@ -25,7 +25,7 @@ func (c *loggedCall) inFile() string {
 	switch c.kind {
 	case callAccess:
 		if c.op == txnproto.Scan {
-			return fmt.Sprintf("scan(%d-%d)%s", c.key, c.end, answer)
+			return fmt.Sprintf("scan(%d..%d)%s", c.key, c.end-1, answer)
 		}
 		return fmt.Sprintf("access(%s)%s", describeOp(c.op, c.key, c.end), answer)
 	case callPrepare:

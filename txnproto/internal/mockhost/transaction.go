@@ -90,13 +90,13 @@ func (b *branch) isIdle() bool { return b != nil && b.stage == running && !b.wai
 
 func (t *transaction) isBusy() bool { return len(t.unanswered) > 0 }
 
-// mayPipeline reports whether the next operation can run beside the unanswered ones, on another shard.
+// mayPipeline reports whether the next operation can run beside the unanswered ones, on another shard. No savepoint lies between
+// two such operations.
 func (t *transaction) mayPipeline() bool {
 	next := t.ops[t.next]
-	isBarrier := func(op txnproto.Op) bool { return op.Kind == txnproto.Scan || op.Try || isUndo(op) }
-	return t.e.given.Pipelined && !isBarrier(next) && !slices.ContainsFunc(t.unanswered, func(op txnproto.Op) bool {
-		return isBarrier(op) || t.e.ShardOf(op.Key) == t.e.ShardOf(next.Key)
-	})
+	isBarrier := func(op txnproto.Op) bool { return op.Kind == txnproto.Scan || op.Try }
+	holdsUp := func(op txnproto.Op) bool { return isBarrier(op) || t.e.ShardOf(op.Key) == t.e.ShardOf(next.Key) }
+	return t.e.given.Pipelined && !isBarrier(next) && !slices.ContainsFunc(t.unanswered, holdsUp) && !slices.ContainsFunc(t.ops, isUndo)
 }
 
 // mayFinishUnasked reports whether an abort can overtake the attempt's first operation on a shard, while that waits for a

@@ -160,7 +160,8 @@ class Controller:
     def kill(self, tx: Txn, reason: str) -> bool:
         """Abort a transaction, whose finish then follows this call.
 
-        Return False, and do nothing, if it has prepared or finished.
+        Return False if it has prepared or finished. Under buffered writes, its
+        coordinator is then asked to abort it, so wound-wait can be deferrable.
         """
         return self._interleave.ask("kill", _id(tx), _word(reason)) == 1
 
