@@ -28,7 +28,7 @@ def first_failure(simulate: str, protocol: Path) -> str:
         for line in test.stdout:
             if line.startswith(b"FAILED"):
                 test.terminate()
-                return line.decode().strip()
+                return str(line, "utf-8").strip()
     if test.returncode:
         raise RuntimeError(f"{' '.join(args)} has exited with {test.returncode}")
     return ""
@@ -70,7 +70,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--simulate", required=True, help="the executable")
     parser.add_argument("--out", type=Path, required=True)
-    parser.add_argument("--sample", type=int, default=10**9, help="draw only so many mutants")
+    parser.add_argument("--sample", type=int, default=10**9, help="the most mutants of a protocol")
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("protocols", nargs="+", type=Path)
     args = parser.parse_args()
@@ -81,7 +81,11 @@ def main() -> int:
     drawn = [(name, m) for name, original in originals for m in mutants(original.source)]
     total = len(drawn)
     random.Random(1).shuffle(drawn)
-    del drawn[args.sample :]
+    drawn = [
+        (name, mutant)
+        for i, (name, mutant) in enumerate(drawn)
+        if sum(other == name for other, _ in drawn[:i]) < args.sample
+    ]
     with ThreadPoolExecutor(args.jobs) as pool:
         for path, verdict in zip(args.protocols, pool.map(lambda j: scorer.judge(*j), originals)):
             if verdict != "passed":

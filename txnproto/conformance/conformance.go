@@ -15,7 +15,7 @@
 //   - Starvation: the oldest request is not aborted again and again with the reason WaitDie or Wounded.
 //     Protocols that abort for other reasons, such as no-wait and OCC, may starve a request. So may
 //     wound-wait if it declares txnproto.DrawsBegin, a new timestamp for each attempt.
-//   - Deadlocks: a transaction that is aborted for one is on a cycle of waits.
+//   - Deadlocks: a transaction that is aborted for one is on a cycle of waits, of which a member holds a lock.
 //   - Recovery: prepared transactions survive a leader change at any step, and still exclude
 //     conflicting ones.
 //   - Wakeups: a waiter that aborts or times out unblocks those queued behind it.

@@ -149,7 +149,7 @@ func (x explorer) disjoint() error {
 	if x.isCoarse() {
 		return notExercised("it declares coarse locks")
 	}
-	return x.demanding(mockhost.Demands{Disjoint: true}).random(mockhost.Disjoint, x.share(200))
+	return x.demanding(mockhost.Demands{Disjoint: true}).random(mockhost.Disjoint, x.share(100))
 }
 
 // wakeups has one transaction hold a row, a second wait for it and a third wait behind that one, in each order of ages. The

@@ -48,6 +48,8 @@ func TestWrongProtocolsFail(t *testing.T) {
 		{"pages", "", "no-false-conflicts", "no other transaction uses its keys", 4, []string{"(op.key, [])", "(op.key // 8, [])", "pop(key)", "pop(key // 8, [])", "queues[key]", "queues[key // 8]"}},
 		{"delete as a read", "", "larger-schedules", "^^ wrong: T", 8, []string{"op.exclusive or", `op.exclusive and op.kind != "delete" or`}},
 		{"retries before the horizon", "timestamp_ordering", "recovery", "is aborted (leader-change)", 9, []string{"tx.ts <= self.horizon", "tx.first_ts <= self.horizon"}},
+		{"one queue for all keys", "deadlock_detection", "no-false-conflicts", "no other transaction uses its keys", 4, []string{"lock.conflicts(wanted) and not any", "not any"}},
+		{"waits for those behind", "deadlock_detection", "larger-schedules", "whose members hold nothing", 12, []string{"                break\n", "                pass\n"}},
 		{"local detector", "deadlock_detection", "larger-schedules", "a deadlock across the shards", 6, []string{"self.tell(DETECTOR", "self.tell(self.shard"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

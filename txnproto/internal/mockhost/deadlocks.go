@@ -11,7 +11,7 @@ import (
 // ErrFalseDeadlock is the error of a run in which the victim of a deadlock was on no cycle.
 var ErrFalseDeadlock = errors.New("false deadlock")
 
-// CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits.
+// CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits, of which a member can hold a lock.
 //
 // It errs only towards the protocol. A distributed detector sees stale waits, so an edge counts for ever. A controller
 // need not name all blockers, and names none if it aborts the requester, so a request that is not granted at once also has
@@ -22,14 +22,24 @@ func (e *Execution) CheckDeadlocks() error {
 	if !slices.ContainsFunc(d.callLog, isVictim) {
 		return nil
 	}
-	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, coarse: d.isCoarse()}
+	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, holders: map[txnproto.TxnID]bool{}, coarse: d.isCoarse()}
 	for i, c := range d.callLog {
-		if g.apply(c); isVictim(c) && !g.reaches(c.txn, c.txn, map[txnproto.TxnID]bool{}) {
-			err := fmt.Errorf("%w: %v is aborted for a deadlock, but is on no cycle of waits: "+
-				"correct the detector, or give another reason, such as no-wait or lock-timeout", ErrFalseDeadlock, c.txn)
-			d.blame(i, "%v is on no cycle", c.txn)
-			return d.withCalls(err, append(g.edges[c.txn], c.txn)...)
+		g.apply(c)
+		if !isVictim(c) {
+			continue
 		}
+		var flaw, advice string
+		switch {
+		case !g.leads(c.txn, c.txn):
+			flaw, advice = "is on no cycle of waits", "correct the detector, or give another reason, such as no-wait or lock-timeout"
+		case !g.hasHolderOnCycle(c.txn):
+			flaw, advice = "is on a cycle whose members hold nothing", "does a request wait for those that are queued behind it?"
+		default:
+			continue
+		}
+		d.blame(i, "%v %s", c.txn, flaw)
+		err := fmt.Errorf("%w: %v is aborted for a deadlock, but %s: %s", ErrFalseDeadlock, c.txn, flaw, advice)
+		return d.withCalls(err, append(g.edges[c.txn], c.txn)...)
 	}
 	return nil
 }
@@ -46,6 +56,9 @@ type waitsFor struct {
 	edges   map[txnproto.TxnID][]txnproto.TxnID
 	asked   []loggedCall // the operations of the open branches
 	waiting []loggedCall
+	// holders says of each transaction so far whether it can hold one lock while it waits for another. With only a read or a blind
+	// write of one row, it cannot.
+	holders map[txnproto.TxnID]bool
 	coarse  bool // any two operations on a shard may conflict
 }
 
@@ -53,6 +66,9 @@ func (g *waitsFor) apply(c loggedCall) {
 	sameBranch := func(other loggedCall) bool { return other.txn == c.txn && other.shard == c.shard }
 	switch c.kind {
 	case callAccess, callPrepare:
+		isPlain := c.kind == callAccess && !isAbsent(c.key) && (c.op == txnproto.Read || c.op == txnproto.Write) && !g.coarse
+		_, known := g.holders[c.txn]
+		g.holders[c.txn] = known || !isPlain
 		g.waiting = slices.DeleteFunc(g.waiting, sameBranch)
 		if c.kind == callAccess {
 			g.asked = append(g.asked, c)
@@ -79,6 +95,25 @@ func (g *waitsFor) addConflict(waiter, other loggedCall) {
 	if waiter.txn != other.txn && waiter.shard == other.shard && (waiter.key == other.key || g.coarse || isWide(waiter) || isWide(other)) {
 		g.edges[waiter.txn] = append(g.edges[waiter.txn], other.txn)
 	}
+}
+
+// hasHolderOnCycle REQUIRES that the victim is on a cycle.
+func (g *waitsFor) hasHolderOnCycle(victim txnproto.TxnID) bool {
+	if g.holders[victim] {
+		return true
+	}
+	reached := map[txnproto.TxnID]bool{}
+	g.reaches(victim, 0, reached)
+	for txn := range reached { // order: any will do
+		if g.holders[txn] && g.leads(txn, victim) {
+			return true
+		}
+	}
+	return false
+}
+
+func (g *waitsFor) leads(from, to txnproto.TxnID) bool {
+	return g.reaches(from, to, map[txnproto.TxnID]bool{})
 }
 
 func (g *waitsFor) reaches(from, to txnproto.TxnID, seen map[txnproto.TxnID]bool) bool {

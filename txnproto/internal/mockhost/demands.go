@@ -14,7 +14,7 @@ type Demands struct {
 	// Alone requires that a transaction neither waits nor aborts if all others, and all timers and messages, have ended.
 	// It also requires that the timers do end.
 	Alone bool
-	// Disjoint requires the same of all transactions if no two have a key in common.
+	// Disjoint requires the same of a transaction that has no key in common with any other.
 	Disjoint bool
 	// Wakeups requires that a waiter which gives up blocks nobody.
 	Wakeups bool
@@ -36,10 +36,9 @@ func (e *Execution) noteBegin(t *transaction) {
 		return
 	}
 	isOpen := func(other *transaction) bool { return other.a != nil && !other.isOver() }
-	if !e.Demands.Disjoint {
-		e.excuseAll()
-	}
-	t.unopposed = e.Demands.Disjoint || e.Demands.Alone && e.isAtRest() && !slices.ContainsFunc(e.txns[e.over:], isOpen)
+	e.excuseIf(func(other *transaction) bool { return !other.disjoint })
+	t.disjoint = e.Demands.Disjoint && e.given.isDisjoint(t.number)
+	t.unopposed = t.disjoint || e.Demands.Alone && e.isAtRest() && !slices.ContainsFunc(e.txns[e.over:], isOpen)
 	if t.unopposed {
 		e.watched = append(e.watched, t)
 	}
@@ -48,16 +47,16 @@ func (e *Execution) noteBegin(t *transaction) {
 // excuse is called before a step. A new leader may abort any open transaction, and so may a timeout while a message is late.
 func (e *Execution) excuse(s Step) {
 	if s.Kind == StepLeader || s.Kind == StepTick && len(e.held) > 0 {
-		e.excuseAll()
+		e.excuseIf(func(*transaction) bool { return true })
 		e.Demands.Disjoint = false
 	}
 }
 
-func (e *Execution) excuseAll() {
-	for _, t := range e.watched {
-		t.unopposed = false
-	}
-	e.watched = nil
+func (e *Execution) excuseIf(applies func(*transaction) bool) {
+	e.watched = slices.DeleteFunc(e.watched, func(t *transaction) bool {
+		t.unopposed = !applies(t)
+		return !t.unopposed
+	})
 }
 
 func (e *Execution) checkDemands() {
@@ -80,7 +79,7 @@ func (e *Execution) checkUnopposed(t *transaction) error {
 		return nil
 	case reason != txnproto.NoReason:
 		what = fmt.Sprintf("is aborted (%v)", reason)
-	case e.Demands.Disjoint && e.Stats().QueueCount == 0 && !t.hasBlockers(): // It may wait for a batch of others.
+	case t.disjoint && !e.inFile && !t.hasBlockers(): // It may wait for a batch of others, as in Aria.
 		return nil
 	case len(e.held) == 0 && !t.aborted() && t.isBlocked():
 		what = "waits"
@@ -88,7 +87,7 @@ func (e *Execution) checkUnopposed(t *transaction) error {
 		return nil
 	}
 	why, hint := "no other transaction has begun", ""
-	if e.Demands.Disjoint && len(e.all) > 1 {
+	if t.disjoint && len(e.all) > 1 {
 		why = "no other transaction uses its keys"
 	} else if len(e.all) > 1 {
 		why = "all other transactions have ended"
@@ -119,7 +118,7 @@ func (t *transaction) isBlocked() bool {
 // maxWakeupSteps is ample for the steps that checkWakeup looks for, with their messages.
 const maxWakeupSteps = 100
 
-// checkWakeup applies if a holder, a quitter and a waiter have asked for one operation each, and nothing else has happened but
+// checkWakeup applies if a holder, a quitter and a waiter have asked for their only operations, and nothing else has happened but
 // the abort of the quitter. The waiter must then wait only if it would without the quitter. A timer would hide that mistake
 // from any other check, because it ends the wait in time.
 func (e *Execution) checkWakeup() error {
@@ -140,11 +139,11 @@ func (e *Execution) checkWakeup() error {
 			return nil
 		}
 	}
-	if len(asked) < 3 {
+	if len(asked) < 3 || slices.ContainsFunc(asked, func(t *transaction) bool { return len(t.ops) > 1 }) {
 		return nil
 	}
 	holder, quitter, waiter := asked[0], asked[1], asked[2]
-	if holder == waiter || holder.aborted() || !quitter.isBusy() || quitter.a.isOpen() || waiter.aborted() || !waiter.isBlocked() {
+	if holder.aborted() || !quitter.isBusy() || quitter.a.isOpen() || waiter.aborted() || !waiter.isBlocked() {
 		return nil
 	}
 	e.Demands.Wakeups = false // One comparison suffices.

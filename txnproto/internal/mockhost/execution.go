@@ -90,7 +90,7 @@ func (e *Execution) start() {
 	}
 	e.pass(0) // The messages of the constructors must not be overtaken.
 	e.stepped = true
-	e.Demands.Disjoint = e.Demands.Disjoint && !e.isCoarse() && e.given.isDisjoint()
+	e.Demands.Disjoint = e.Demands.Disjoint && !e.isCoarse()
 }
 
 // pass lets time pass.

@@ -22,7 +22,7 @@ type Shape int
 const (
 	Small    Shape = iota // a few transactions on a few keys; rarely, a stalled one among many or a deep queue
 	Single                // one transaction
-	Disjoint              // transactions without a key in common
+	Disjoint              // transactions without a key in common, at times beside some that conflict
 	Long                  // dozens of transactions, some of them long
 	// HotRows finds faults that are rare, or need a controller that has run for long. Thousands of transactions update one
 	// row on each shard, so that most reads that go unprotected cause a lost update.
@@ -120,7 +120,14 @@ func (d *drawing) addProgram(txn int) {
 
 func (d *drawing) disjoint() Schedule {
 	const txns = 6
-	for k := range txnproto.Key(maxKeys) {
+	first := txnproto.Key(0)
+	if d.oneIn(2) {
+		for txn := 1; txn <= txns/2; txn++ {
+			d.Steps = append(d.Steps, Step{Txn: txn, Op: txnproto.Op{Kind: pick(d.Stream, rowOps[:3]...), Key: first}})
+		}
+		first++
+	}
+	for k := first; k < maxKeys; k++ {
 		if isAbsent(k) || k >= minKeys && d.oneIn(2) {
 			continue
 		}

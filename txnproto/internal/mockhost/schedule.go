@@ -111,17 +111,19 @@ func (s Schedule) txns() (n int) {
 	return n
 }
 
-// isDisjoint reports whether no two transactions have a reason to conflict.
-func (s Schedule) isDisjoint() bool {
-	owners := map[txnproto.Key]int{}
+// isDisjoint reports whether a transaction has no reason to conflict with any other.
+func (s Schedule) isDisjoint(txn int) bool {
+	own, others := map[txnproto.Key]bool{}, map[txnproto.Key]bool{}
 	for _, step := range s.Steps {
-		if step.Kind != StepOp {
-			continue
-		}
-		if owner, taken := owners[step.Op.Key]; taken && owner != step.Txn || !onlyConcernsItsRow(step.Op.Kind, step.Op.Key) {
+		switch k := step.Op.Key; {
+		case step.Kind != StepOp:
+		case !onlyConcernsItsRow(step.Op.Kind, k), step.Txn == txn && others[k], step.Txn != txn && own[k]:
 			return false
+		case step.Txn == txn:
+			own[k] = true
+		default:
+			others[k] = true
 		}
-		owners[step.Op.Key] = step.Txn
 	}
 	return true
 }

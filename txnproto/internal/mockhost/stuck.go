@@ -55,10 +55,9 @@ func firstCycle(stuck []stuckBranch) (cycle []stuckBranch) {
 	for _, w := range stuck {
 		g.edges[w.txn] = append(g.edges[w.txn], w.live...)
 	}
-	leads := func(from, to txnproto.TxnID) bool { return g.reaches(from, to, map[txnproto.TxnID]bool{}) }
-	first := slices.IndexFunc(stuck, func(w stuckBranch) bool { return leads(w.txn, w.txn) })
+	first := slices.IndexFunc(stuck, func(w stuckBranch) bool { return g.leads(w.txn, w.txn) })
 	for _, w := range stuck {
-		if first >= 0 && leads(w.txn, stuck[first].txn) && leads(stuck[first].txn, w.txn) {
+		if first >= 0 && g.leads(w.txn, stuck[first].txn) && g.leads(stuck[first].txn, w.txn) {
 			cycle = append(cycle, w)
 		}
 	}

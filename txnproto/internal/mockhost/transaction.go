@@ -26,6 +26,7 @@ type transaction struct {
 	retried    bool
 	// unopposed is set while nothing excuses a wait or an abort of the attempt; see Execution.checkUnopposed.
 	unopposed bool
+	disjoint  bool         // no other transaction uses its keys; it is set only under Demands.Disjoint
 	earlier   *transaction // the attempt that it retries, or nil
 	leaders   uint64       // the number of leader changes before it began
 }
