@@ -19,6 +19,8 @@ from pathlib import Path
 from hostile import harm
 from mutants import Mutant, mutants
 
+LAST_PROPERTY = b"fuzz"  # What follows it cannot fail the test.
+
 
 def first_failure(simulate: str, protocol: Path) -> str:
     """Return the line of the first property that fails, or ""."""
@@ -26,12 +28,11 @@ def first_failure(simulate: str, protocol: Path) -> str:
     with subprocess.Popen(args, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as test:
         assert test.stdout
         for line in test.stdout:
-            if line.startswith(b"FAILED"):
+            failed = line.startswith(b"FAILED")
+            if failed or line.split()[1:2] == [LAST_PROPERTY]:
                 test.terminate()
-                return str(line, "utf-8").strip()
-    if test.returncode:
-        raise RuntimeError(f"{' '.join(args)} has exited with {test.returncode}")
-    return ""
+                return str(line, "utf-8").strip() if failed else ""
+    raise RuntimeError(f"{' '.join(args)} has exited with {test.returncode}")
 
 
 def cached(verdict: Path, find: Callable[[], str]) -> str:

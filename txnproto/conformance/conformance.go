@@ -21,7 +21,7 @@
 //   - Wakeups: a waiter that aborts or times out unblocks those queued behind it.
 //   - Leaks: no branch, timer, message, lock or [Leaker] state remains at the end.
 //   - No false conflicts: an uncontended transaction neither waits nor aborts, even if it
-//     accesses a row twice. Its Prepare may wait for a timer.
+//     accesses a row twice. Its Prepare may wait for a timer. Accesses in the order of keys do not deadlock.
 //   - Costs: the controller counts at least one check for each row that is written, unless it declares
 //     in Protocol.Avoids why not, and it declares the [UsedTimestamps]. For a protocol of another module, a
 //     breach is logged as a warning.

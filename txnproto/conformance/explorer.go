@@ -229,7 +229,8 @@ func isSameFailure(a, b error) bool {
 	anomalyA, _ := errors.AsType[anomalyError](a)
 	anomalyB, _ := errors.AsType[anomalyError](b)
 	classes := []error{
-		mockhost.ErrStuck, mockhost.ErrFalseDeadlock, mockhost.ErrUnorderedWrites, mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrLeak,
+		mockhost.ErrStuck, mockhost.ErrFalseDeadlock, mockhost.ErrNeedlessDeadlock, mockhost.ErrUnorderedWrites,
+		mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrLeak,
 	}
 	return isPanic(a) == isPanic(b) && anomalyA.title == anomalyB.title &&
 		!slices.ContainsFunc(classes, func(class error) bool { return errors.Is(a, class) != errors.Is(b, class) })

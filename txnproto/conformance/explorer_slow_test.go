@@ -3,6 +3,7 @@
 package conformance
 
 import (
+	"cmp"
 	"testing"
 
 	"interleave/internal/check/property"
@@ -15,7 +16,7 @@ func TestNoDemandFailsACorrectProtocol(t *testing.T) {
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
 		x := explorerOf(p, property.Search{Seed: 77}).demanding(mockhost.Demands{Alone: true, Disjoint: true, Wakeups: true})
 		for _, x := range []explorer{x.withoutLeaderChanges(), x} {
-			if err := x.random(mockhost.Small, 700); err != nil {
+			if err := cmp.Or(x.random(mockhost.Small, 700), x.random(mockhost.Ordered, 300)); err != nil {
 				f := describeFailure(check{}, err)
 				t.Fatalf("%s\n%s", f.Schedule, f.Text)
 			}

@@ -149,7 +149,11 @@ func (x explorer) disjoint() error {
 	if x.isCoarse() {
 		return notExercised("it declares coarse locks")
 	}
-	return x.demanding(mockhost.Demands{Disjoint: true}).random(mockhost.Disjoint, x.share(100))
+	x.demands.Disjoint = true
+	if err := x.random(mockhost.Disjoint, x.share(100)); err != nil {
+		return err
+	}
+	return x.random(mockhost.Ordered, x.share(40))
 }
 
 // wakeups has one transaction hold a row, a second wait for it and a third wait behind that one, in each order of ages. The

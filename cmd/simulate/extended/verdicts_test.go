@@ -50,6 +50,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 		{"retries before the horizon", "timestamp_ordering", "recovery", "is aborted (leader-change)", 9, []string{"tx.ts <= self.horizon", "tx.first_ts <= self.horizon"}},
 		{"one queue for all keys", "deadlock_detection", "no-false-conflicts", "no other transaction uses its keys", 4, []string{"lock.conflicts(wanted) and not any", "not any"}},
 		{"waits for those behind", "deadlock_detection", "larger-schedules", "whose members hold nothing", 12, []string{"                break\n", "                pass\n"}},
+		{"waits for its own lock", "deadlock_detection", "no-false-conflicts", "in the order of keys", 7, []string{"not any(wanted", "not all(wanted"}},
 		{"local detector", "deadlock_detection", "larger-schedules", "a deadlock across the shards", 6, []string{"self.tell(DETECTOR", "self.tell(self.shard"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -8,8 +8,12 @@ import (
 	"interleave/txnproto"
 )
 
-// ErrFalseDeadlock is the error of a run in which the victim of a deadlock was on no cycle.
-var ErrFalseDeadlock = errors.New("false deadlock")
+var (
+	// ErrFalseDeadlock is the error of a run in which the victim of a deadlock was on no cycle.
+	ErrFalseDeadlock = errors.New("false deadlock")
+	// ErrNeedlessDeadlock is that of a cycle that the protocol has made itself, since the programs cannot deadlock.
+	ErrNeedlessDeadlock = errors.New("needless deadlock")
+)
 
 // CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits, of which a member can hold a lock.
 //
@@ -22,23 +26,29 @@ func (e *Execution) CheckDeadlocks() error {
 	if !slices.ContainsFunc(d.callLog, isVictim) {
 		return nil
 	}
-	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, holders: map[txnproto.TxnID]bool{}, coarse: d.isCoarse()}
+	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, requests: map[txnproto.TxnID]*requests{}, coarse: d.isCoarse()}
+	// Locks on pages have another order, and across shards a detector can see cycles that never were.
+	requiresOrder := e.Demands.Disjoint && len(d.Shards) == 1
 	for i, c := range d.callLog {
 		g.apply(c)
 		if !isVictim(c) {
 			continue
 		}
 		var flaw, advice string
+		class := ErrNeedlessDeadlock
 		switch {
 		case !g.leads(c.txn, c.txn):
+			class = ErrFalseDeadlock
 			flaw, advice = "is on no cycle of waits", "correct the detector, or give another reason, such as no-wait or lock-timeout"
-		case !g.hasHolderOnCycle(c.txn):
+		case !g.cycleHas(c.txn, func(r *requests) bool { return r.several || r.unordered }):
 			flaw, advice = "is on a cycle whose members hold nothing", "does a request wait for those that are queued behind it?"
+		case requiresOrder && !g.cycleHas(c.txn, func(r *requests) bool { return r.unordered }):
+			flaw, advice = "is on a cycle whose members lock in the order of keys", "does a request wait for a lock that it holds already?"
 		default:
 			continue
 		}
 		d.blame(i, "%v %s", c.txn, flaw)
-		err := fmt.Errorf("%w: %v is aborted for a deadlock, but %s: %s", ErrFalseDeadlock, c.txn, flaw, advice)
+		err := fmt.Errorf("%w: %v is aborted for a deadlock, but %s: %s", class, c.txn, flaw, advice)
 		return d.withCalls(err, append(g.edges[c.txn], c.txn)...)
 	}
 	return nil
@@ -53,22 +63,40 @@ func onlyConcernsItsRow(op txnproto.OpKind, k txnproto.Key) bool {
 
 // waitsFor has every wait that the calls so far may have caused.
 type waitsFor struct {
-	edges   map[txnproto.TxnID][]txnproto.TxnID
-	asked   []loggedCall // the operations of the open branches
-	waiting []loggedCall
-	// holders says of each transaction so far whether it can hold one lock while it waits for another. With only a read or a blind
-	// write of one row, it cannot.
-	holders map[txnproto.TxnID]bool
-	coarse  bool // any two operations on a shard may conflict
+	edges    map[txnproto.TxnID][]txnproto.TxnID
+	asked    []loggedCall // the operations of the open branches
+	waiting  []loggedCall
+	requests map[txnproto.TxnID]*requests
+	coarse   bool // any two operations on a shard may conflict
+}
+
+// requests describes those of one transaction so far.
+type requests struct {
+	highest loggedCall // the first request for its highest key
+	several bool
+	// unordered is set unless all are reads and blind writes of rows, in the order of their keys and without an upgrade.
+	unordered bool
+}
+
+func (g *waitsFor) noteRequest(c loggedCall) {
+	isPlain := c.kind == callAccess && !isAbsent(c.key) && (c.op == txnproto.Read || c.op == txnproto.Write) && !g.coarse
+	r := g.requests[c.txn]
+	if r == nil {
+		g.requests[c.txn] = &requests{highest: c, unordered: !isPlain}
+		return
+	}
+	upgrades := c.key == r.highest.key && c.op == txnproto.Write && r.highest.op == txnproto.Read
+	r.several, r.unordered = true, r.unordered || !isPlain || upgrades || c.key < r.highest.key
+	if c.key > r.highest.key {
+		r.highest = c
+	}
 }
 
 func (g *waitsFor) apply(c loggedCall) {
 	sameBranch := func(other loggedCall) bool { return other.txn == c.txn && other.shard == c.shard }
 	switch c.kind {
 	case callAccess, callPrepare:
-		isPlain := c.kind == callAccess && !isAbsent(c.key) && (c.op == txnproto.Read || c.op == txnproto.Write) && !g.coarse
-		_, known := g.holders[c.txn]
-		g.holders[c.txn] = known || !isPlain
+		g.noteRequest(c)
 		g.waiting = slices.DeleteFunc(g.waiting, sameBranch)
 		if c.kind == callAccess {
 			g.asked = append(g.asked, c)
@@ -97,15 +125,12 @@ func (g *waitsFor) addConflict(waiter, other loggedCall) {
 	}
 }
 
-// hasHolderOnCycle REQUIRES that the victim is on a cycle.
-func (g *waitsFor) hasHolderOnCycle(victim txnproto.TxnID) bool {
-	if g.holders[victim] {
-		return true
-	}
+// cycleHas reports whether the requests of a member of the victim's cycles match. REQUIRES: the victim is on one.
+func (g *waitsFor) cycleHas(victim txnproto.TxnID, matches func(*requests) bool) bool {
 	reached := map[txnproto.TxnID]bool{}
 	g.reaches(victim, 0, reached)
 	for txn := range reached { // order: any will do
-		if g.holders[txn] && g.leads(txn, victim) {
+		if r := g.requests[txn]; r != nil && matches(r) && g.leads(txn, victim) {
 			return true
 		}
 	}

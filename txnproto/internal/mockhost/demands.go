@@ -14,7 +14,8 @@ type Demands struct {
 	// Alone requires that a transaction neither waits nor aborts if all others, and all timers and messages, have ended.
 	// It also requires that the timers do end.
 	Alone bool
-	// Disjoint requires the same of a transaction that has no key in common with any other.
+	// Disjoint requires the same of a transaction that has no key in common with any other. It also requires that
+	// transactions which lock in the order of keys do not deadlock.
 	Disjoint bool
 	// Wakeups requires that a waiter which gives up blocks nobody.
 	Wakeups bool

@@ -27,6 +27,7 @@ const (
 	// HotRows finds faults that are rare, or need a controller that has run for long. Thousands of transactions update one
 	// row on each shard, so that most reads that go unprotected cause a lost update.
 	HotRows
+	Ordered // a few transactions on one shard, which access keys in their order
 )
 
 // One in so many small runs has a stalled transaction among many, and another has a deep queue.
@@ -51,6 +52,8 @@ func DrawSchedule(r *rng.Stream, f Freedoms, shape Shape) (Schedule, *Odds) {
 		o.kinds[StepAbort], o.kinds[StepAbandon] = 0, 0
 	case shape == Disjoint:
 		return d.disjoint(), o
+	case shape == Ordered:
+		return d.ordered(txns), o
 	case shape == HotRows:
 		return d.hotRows(), newOdds(r, 9, StepOp, StepRetry, StepCommit, StepFinish, StepDeliver)
 	case shape == Long:
@@ -137,6 +140,17 @@ func (d *drawing) disjoint() Schedule {
 		}
 	}
 	return d.renumbered()
+}
+
+func (d *drawing) ordered(txns int) Schedule {
+	s := Schedule{Shards: 1}
+	for txn := 1; txn <= txns; txn++ {
+		for k := txnproto.Key(d.below(3)); k < 3; k += txnproto.Key(1 + d.below(2)) {
+			step := Step{Txn: txn, Op: txnproto.Op{Kind: pick(d.Stream, rowOps[:2]...), Key: k}}
+			s.Steps = append(s.Steps, slices.Repeat([]Step{step}, 1+d.below(2))...)
+		}
+	}
+	return s
 }
 
 func (d *drawing) hotRows() Schedule {
