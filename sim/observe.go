@@ -91,7 +91,7 @@ func (r *run) undeclaredReads() float64 {
 	_, inModule := registry.Extended(registry.Protocol, p.Name)
 	isUsers := inModule || protofile.Named(p.Name) != nil
 	declares := p.Reads != txnproto.ReadsAsked || p.DropReadOnly
-	cannotDeclare := p.System != nil || p.Sequenced || p.Exposes()
+	cannotDeclare := p.System != nil || execmode.Of(p).LogsReads() || execmode.ReleasesEarly(p)
 	if !isUsers || declares || cannotDeclare || r.ledger == nil {
 		return 0
 	}
