@@ -67,6 +67,8 @@ func TestEnumerationTakesEachOrderOnce(t *testing.T) {
 }
 
 func TestFirstWrongDecisionIsMarked(t *testing.T) {
+	ageless := waitDieWith(neverDies)
+	ageless.Draws = 0
 	for _, c := range []struct {
 		p              *txnproto.Protocol
 		schedule, want string
@@ -82,7 +84,7 @@ func TestFirstWrongDecisionIsMarked(t *testing.T) {
 			txnproto.MustProtocol("broken-si-no-wait"), "cluster(2): w1(k0) w1(k1) prepare1(s1) prepare1(s2) decide1 finish1(s1) r2(k0) r2(k1) c1 c2",
 			"T2 Access(read 1) = granted\n^^ wrong: T1 has prepared a write of key 1 that is in the snapshot of T2",
 		},
-		{waitDieWith(neverDies), "cluster(1): w1(k0) w2(k1) w1(k1) w2(k0)", "T2 Access(update 0) = waiting\n^^ wrong: this wait closes the cycle"},
+		{ageless, "cluster(1): w1(k0) w2(k1) w1(k1) w2(k0)", "T2 Access(update 0) = waiting\n^^ wrong: this wait closes the cycle"},
 		{queueProtocol("deaf", true), "cluster(1): r1(k0) w2(k0) r3(k0) tick", "T2 Finish(aborted)\n^^ wrong: it does not wake T3"},
 	} {
 		r, err := Replay(c.p, c.schedule)

@@ -65,7 +65,8 @@ func firstCycle(stuck []stuckBranch) (cycle []stuckBranch) {
 }
 
 // blameDeadlock marks the wait that has closed a cycle, and says where that cycle is. Under a protocol that sends messages,
-// no single decision is wrong, because its detector may break the cycle later.
+// no single decision is wrong, because its detector may break the cycle later. Under one with timestamps, an earlier wait can be
+// the wrong one.
 func (d *Driver) blameDeadlock(cycle []stuckBranch) string {
 	var shards []txnproto.ShardID
 	closing := 0
@@ -80,6 +81,9 @@ func (d *Driver) blameDeadlock(cycle []stuckBranch) string {
 	}
 	if slices.ContainsFunc(d.callLog, func(c loggedCall) bool { return c.kind == callReceive || c.kind == callTimer }) {
 		return where + ": the timers and messages have not broken it"
+	}
+	if d.Protocol.Draws != 0 {
+		return where + ": does every wait respect the ages?"
 	}
 	d.blame(closing, "this wait closes the cycle, which nothing breaks")
 	return where
