@@ -149,7 +149,7 @@ func (x explorer) disjoint() error {
 	if x.isCoarse() {
 		return notExercised("it declares coarse locks")
 	}
-	x.demands.Disjoint = true
+	x.demands.Disjoint, x.level = true, history.NoLevel // Anomalies belong to the other properties.
 	if err := x.random(mockhost.Disjoint, x.share(100)); err != nil {
 		return err
 	}

@@ -15,8 +15,9 @@ func registerBuggy() {
 	bugs := []string{"none", "panics", "resolves", "timer", "random", "loops"}
 	txnproto.Register(&txnproto.Protocol{
 		Name: "buggy", Family: "test", Promise: "none", Help: "has one bug",
-		Params: []txnproto.Param{{Name: "bug", Kind: txnproto.ParamChoice, Default: "none", Choices: bugs, Help: "the bug"}},
-		New:    func(h txnproto.Host, p txnproto.Params) txnproto.Controller { return &buggy{h, p.Choice("bug")} },
+		Versioning: txnproto.VersionByCommit, // Otherwise its replicas can diverge, which hides the bug.
+		Params:     []txnproto.Param{{Name: "bug", Kind: txnproto.ParamChoice, Default: "none", Choices: bugs, Help: "the bug"}},
+		New:        func(h txnproto.Host, p txnproto.Params) txnproto.Controller { return &buggy{h, p.Choice("bug")} },
 	})
 }
 

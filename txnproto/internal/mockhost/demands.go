@@ -31,14 +31,14 @@ var (
 // isAtRest reports whether only a step of a transaction can make anything happen.
 func (e *Execution) isAtRest() bool { return len(e.held) == 0 && e.Loop.Len() == 0 }
 
-// noteBegin is called before t begins.
-func (e *Execution) noteBegin(t *transaction) {
+// noteBegin is called before t begins. A retry is never disjoint, because its request has had a conflict, possibly on other keys.
+func (e *Execution) noteBegin(t *transaction, isRetry bool) {
 	if e.given.Skewed { // Its timestamp can be too old even so.
 		return
 	}
 	isOpen := func(other *transaction) bool { return other.a != nil && !other.isOver() }
 	e.excuseIf(func(other *transaction) bool { return !other.disjoint })
-	t.disjoint = e.Demands.Disjoint && e.given.isDisjoint(t.number)
+	t.disjoint = e.Demands.Disjoint && !isRetry && e.given.isDisjoint(t.number)
 	t.unopposed = t.disjoint || e.Demands.Alone && e.isAtRest() && !slices.ContainsFunc(e.txns[e.over:], isOpen)
 	if t.unopposed {
 		e.watched = append(e.watched, t)

@@ -229,7 +229,7 @@ func (t *transaction) abandon() {
 }
 
 func (t *transaction) begin(earlier int) {
-	t.e.noteBegin(t)
+	t.e.noteBegin(t, earlier != 0)
 	t.leaders = t.e.leaderChanges()
 	if earlier == 0 {
 		t.a = t.e.Begin(txnproto.RequestID(t.e.lastTxn+1), nil)
