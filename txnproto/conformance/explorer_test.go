@@ -60,6 +60,13 @@ func TestOrderOfSteps(t *testing.T) {
 	}
 }
 
+func TestClocksDoNotOverflow(t *testing.T) {
+	r, err := Replay(txnproto.MustProtocol("mvto"), "cluster(1,skewed):"+strings.Repeat(" tick", 600)+" w1(k0) c1")
+	if err != nil || r.Failure != "" {
+		t.Errorf("got %v (%v)", r.Failure, err)
+	}
+}
+
 func TestDeadlockNeedsACycle(t *testing.T) {
 	p := decorate("2pl-waitdie", func(c *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 		answer := c.Controller.Access(tx, op)

@@ -242,7 +242,8 @@ func (d *Driver) SettleClocks() { d.settled = true }
 
 // clockTS is the least timestamp of a clock that is ahead by off, less the skew.
 func (d *Driver) clockTS(off time.Duration) txnproto.Timestamp {
-	return txnproto.Timestamp(d.Loop.Now().Add(off)+1) << idBits
+	const latest event.Time = 1 << (62 - idBits) // The clocks stop after some minutes, or timestamps would overflow.
+	return txnproto.Timestamp(min(d.Loop.Now(), latest).Add(off)+1) << idBits
 }
 
 // participants returns the shards where the attempt has a branch that it has not left, or will open one for its writes.
