@@ -103,6 +103,7 @@ import "embed"
 //go:embed internal/engine/execmode/*[^_]????.go internal/engine/execmode/*[^t].go
 //go:embed internal/engine/fault/*[^_]????.go internal/engine/fault/*[^t].go
 //go:embed internal/engine/lockstate/*[^_]????.go internal/engine/lockstate/*[^t].go
+//go:embed internal/engine/phases/*[^_]????.go internal/engine/phases/*[^t].go
 //go:embed internal/engine/policies/*[^_]????.go internal/engine/policies/*[^t].go internal/engine/policies/set.go
 //go:embed internal/engine/runevent/*[^_]????.go internal/engine/runevent/*[^t].go internal/engine/runevent/fact.go internal/engine/runevent/raft.go
 //go:embed internal/engine/servicenode/*[^_]????.go internal/engine/servicenode/*[^t].go

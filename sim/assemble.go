@@ -12,6 +12,7 @@ import (
 	"interleave/internal/engine/commitwire"
 	"interleave/internal/engine/dedicated"
 	"interleave/internal/engine/execmode"
+	"interleave/internal/engine/phases"
 	"interleave/internal/engine/policies"
 	"interleave/internal/engine/runevent"
 	"interleave/nodes"
@@ -41,10 +42,12 @@ type run struct {
 	trace   *bufio.Writer      // nil unless Options.Trace is set
 	events  *runevent.Recorder // nil unless the caller's context has one; see runevent.NewContext
 
-	loop     *event.Loop
-	net      *netsim.Net
-	zones    *zones.Layout
-	workload txnproto.Workload
+	loop      *event.Loop
+	net       *netsim.Net
+	zones     *zones.Layout
+	timetable timetable
+	workloads *phases.Set
+	workload  txnproto.Workload // the main one of workloads
 	// indexed is the run's workload if the workload maintains an index of the committed rows. Otherwise it is nil.
 	indexed    indexedWorkload
 	priorities txnproto.Prioritized // nil if every transaction has priority 0
@@ -109,9 +112,10 @@ func (r *run) assemble() error {
 	if err != nil {
 		return err
 	}
-	if r.workload, err = workloads.New(s.Workload, s.WorkloadParam, r.generators()); err != nil {
+	if r.workloads, err = r.newWorkloads(); err != nil {
 		return err
 	}
+	r.workload = r.workloads.Main()
 	if r.priorities, err = s.Priorities(r.workload); err != nil {
 		return err
 	}
@@ -119,18 +123,9 @@ func (r *run) assemble() error {
 		return err
 	}
 	r.policies = policies.New(s.Policies(), s.Seed, r.workload.Classes())
-	if w, ok := r.workload.(dedicated.Workload); ok && s.DedicatedClients && s.Rate == 0 {
-		w.Dedicate(dedicated.Assign(w.ClassWeights(), s.Clients))
-	}
 	r.indexed, _ = r.workload.(indexedWorkload)
-	if w, ok := r.workload.(interface{ RunOn(protocol string) }); ok {
-		w.RunOn(s.Protocol)
-	}
-	if w, ok := r.workload.(interface{ SetClients(n int) }); ok {
-		w.SetClients(s.Clients)
-	}
-	if w, ok := r.workload.(txnproto.Pipeliner); ok && s.Pipeline {
-		w.Pipeline()
+	for _, w := range r.workloads.Instances {
+		configureWorkload(w, s)
 	}
 	protocol, params, err := protocolOf(s, r.pilot != nil && !r.pilot.ownDesign)
 	if err != nil {
@@ -147,8 +142,10 @@ func (r *run) assemble() error {
 		w.SetClock(protocol, func() time.Duration { return r.loop.Now().Sub(r.driver.began) })
 	}
 	r.params, r.guarantee = params, r.checkedProtocol().Promised(params)
-	if r.placement, err = nodes.Place(r.workload, s.Placement, s.Shards); err != nil {
-		return err
+	for _, w := range r.workloads.Instances { // They have the same data, and thus the same placement.
+		if r.placement, err = nodes.Place(w, s.Placement, s.Shards); err != nil {
+			return err
+		}
 	}
 	if err := r.homes.place(r); err != nil {
 		return err
@@ -187,6 +184,7 @@ func (r *run) assemble() error {
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
 		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
 		Overtaking: r.thresholds != nil && s.Get("starvation-rule") == result.RuleOvertaken, Deadlines: r.deadlines,
+		Phases: r.timetable.reported(),
 	}
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)
@@ -243,6 +241,22 @@ func (r *run) assemble() error {
 	return nil
 }
 
+// configureWorkload passes the settings of a run to a workload that has a use for them.
+func configureWorkload(workload txnproto.Workload, s *spec.Run) {
+	if w, ok := workload.(dedicated.Workload); ok && s.DedicatedClients && s.Rate == 0 {
+		w.Dedicate(dedicated.Assign(w.ClassWeights(), s.Clients))
+	}
+	if w, ok := workload.(interface{ RunOn(protocol string) }); ok {
+		w.RunOn(s.Protocol)
+	}
+	if w, ok := workload.(interface{ SetClients(n int) }); ok {
+		w.SetClients(s.Clients)
+	}
+	if w, ok := workload.(txnproto.Pipeliner); ok && s.Pipeline {
+		w.Pipeline()
+	}
+}
+
 // generators returns the number of request generators: one for each client of a closed loop, or a single generator
 // for an open loop. A pilot run uses as many generators as the main run.
 func (r *run) generators() int {
@@ -288,7 +302,8 @@ func (r *run) makeClients(info workloads.Info) {
 		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread, Reconnect: r.faults.timeouts.Election / reconnectsPerElection,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
-		Overload: &clienthook.Overload{Surges: r.faults.plan.Surges(), Deadlines: r.deadlines, AttemptTimeout: s.AttemptTimeout},
+		Overload: &clienthook.Overload{Surges: append(r.faults.plan.Surges(), r.timetable.surges()...), Deadlines: r.deadlines, AttemptTimeout: s.AttemptTimeout},
+		Changes:  &clienthook.Changes{Phases: r.timetable.load(), OwnHotSets: s.OwnHotSets()},
 		Policies: r.policies,
 	}
 	setting := commitwire.NewSetting(r.protocol, r.stamping.NodeClocks != nil, s.Timestamps == client.FromOracle)
@@ -320,7 +335,7 @@ func (r *run) makeClients(info workloads.Info) {
 		if cfg.Observer = &r.stats; r.events.On() {
 			cfg.Observer = attemptEvents{cfg.Observer, r.events}
 		}
-		r.clients = client.New(r.loop, s.Seed, r.workload, r.cluster, cfg)
+		r.clients = client.New(r.loop, s.Seed, r.workloads, r.cluster, cfg)
 		r.clients.OnTurnedAway, r.clients.OnRequestEnd = r.stats.rejected, r.length.requestEnded
 		r.clients.OnArrival, r.clients.OnTimeout = r.stats.arrived, r.faults.outages.requestsHeld
 	}

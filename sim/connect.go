@@ -47,7 +47,7 @@ func (r *run) connect() {
 		detectionOff: detectionOff(r.protocol, r.params), skipped: skip{result.SkipNoFinalState, "the run stopped early"},
 	}
 	r.checks = finalChecks{
-		spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, guarantee: r.guarantee,
+		spec: s, report: report, cluster: r.cluster, workload: r.workloads, ledger: r.ledger, guarantee: r.guarantee,
 		replicated: hasCopies(s, r.cluster, r.library), hasInvariant: checklist.HasInvariant(r.workload),
 	}
 }

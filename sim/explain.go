@@ -101,7 +101,7 @@ func (e *explanation) execute() (err error) {
 	if err := r.assemble(); err != nil {
 		return err
 	}
-	defer r.closeWorkload()
+	defer r.workloads.Close()
 	r.net.RemoveJitter()
 	r.stats.Observer, r.clients.OnRequestEnd = e, nil
 	// The method connect sizes window.byClass from the results of the pilot run. Explain has no pilot run, so allocate

@@ -22,8 +22,10 @@ type homes struct {
 // REQUIRES: r.placement is set.
 func (h *homes) place(r *run) (err error) {
 	h.Homes, err = r.spec.Homes(r.placement)
-	if w, ok := r.workload.(txnproto.Homed); ok && h.Homes != nil {
-		h.chosen, err = w.SetHomes(h.Homes)
+	for _, workload := range r.workloads.Instances {
+		if w, ok := workload.(txnproto.Homed); ok && h.Homes != nil && err == nil {
+			h.chosen, err = w.SetHomes(h.Homes)
+		}
 	}
 	if r.pilot == nil && r.spec.ReportedLocalities() != nil {
 		h.tracker = &localityTracker{homes: h, attempts: make([]homeSet, r.spec.Clients), requests: collect.NewByRequest[accessedHomes](r.spec.Clients)}

@@ -66,7 +66,7 @@ func (r *run) checkHistory() (*history.Result, error) {
 	res, online := r.recorder.Check(), history.Online{Retain: r.spec.CheckWindow}
 	for online.Retry(res) {
 		replay := &run{
-			ctx: r.ctx, spec: r.spec, opt: Options{Progress: r.opt.Progress}, retain: online.Retain,
+			ctx: r.ctx, spec: r.spec, timetable: r.timetable, opt: Options{Progress: r.opt.Progress}, retain: online.Retain,
 			uncontended: r.uncontended, slowestUncontended: r.slowestUncontended, thresholds: r.thresholds,
 		}
 		replay.spec.DataDir = ""

@@ -33,7 +33,7 @@ func (r *run) execute() (err error) {
 	if r.opt.plantBug != nil {
 		r.opt.plantBug(r)
 	}
-	defer r.closeWorkload()
+	defer r.workloads.Close() // Its coroutines must not outlive the run's testing/synctest bubble.
 	defer explainPanic(r.ledger)
 	if err := r.repl.Start(); err != nil {
 		return err
@@ -52,6 +52,7 @@ func (r *run) execute() (err error) {
 	if r.events.On() {
 		r.events.Start()
 	}
+	r.collector.StartPhases(from)
 	r.length.planWarmup()
 	if r.spec.Duration > 0 {
 		hEnd := r.loop.Handle("run.end", func(uint64) { r.driver.end(stopDone) })
@@ -70,13 +71,6 @@ func (r *run) execute() (err error) {
 	r.clients.Start()
 	r.driver.drive(r.driver.ended, pollEvery, 0)
 	return r.finish()
-}
-
-// closeWorkload stops the workload's coroutines, which must not outlive the run's testing/synctest bubble.
-func (r *run) closeWorkload() {
-	if w, ok := r.workload.(interface{ Close() }); ok {
-		w.Close()
-	}
 }
 
 // drain runs events after the measurement until done returns true or a timeout expires. It reports whether

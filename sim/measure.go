@@ -35,6 +35,9 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 	res := r.collector.Finish(now, unfinished)
 	res.WarmupNS = int64(r.window.from.Sub(r.driver.began))
 	runset.MarkCensored(res)
+	if r.timetable.changesClients() { // Some were active for longer than others.
+		res.Fairness.Clients = nil
+	}
 	res.SetControl(control)
 	res.SetOperations(r.cluster.Decided())
 	res.Resources, res.FollowerReads, res.RegionLoss = r.resources(), r.followerReads(), r.regionLoss()

@@ -70,7 +70,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 // runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
 func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
 	began := time.Now()
-	r := &run{ctx: ctx, spec: s, opt: opt, library: library, events: runevent.FromContext(ctx)}
+	r := &run{ctx: ctx, spec: s.AtStart(), timetable: newTimetable(s), opt: opt, library: library, events: runevent.FromContext(ctx)}
 	if err := r.measureUncontended(); err != nil {
 		return nil, err
 	}
@@ -171,12 +171,13 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 
 // describe records the spec, the command line, the fixed settings, the version and the execution mode.
 func (r *run) describe() error {
-	text, err := json.Marshal(r.spec)
+	given := &r.timetable.given
+	text, err := json.Marshal(given)
 	if err != nil {
 		return fmt.Errorf("spec: %w", err)
 	}
 	r.result.Spec = text
-	r.result.Command = r.spec.Command()
+	r.result.Command = given.Command()
 	r.result.FixedSettings = r.spec.FixedSettings()
 	r.result.Version = Version
 	if f := protofile.Named(r.spec.Protocol); f != nil {

@@ -179,25 +179,36 @@ func (c *pilotCache) put(k pilotKey, latencies []idleLatency) {
 // measureUncontended sets the uncontended latency and the starvation threshold of each class. The latency is 0 for a
 // class that did not occur in the pilot run.
 func (r *run) measureUncontended() (err error) {
-	// The length of the run and its progress checks depend on r.uncontended, which must include every delay.
-	if r.uncontended, r.thresholds, err = r.runPilots(&r.spec); err != nil {
+	if r.uncontended, r.thresholds, err = r.pilotThresholds(&r.spec); err != nil {
+		return err
+	}
+	if err := r.measurePhases(); err != nil {
 		return err
 	}
 	r.slowestUncontended = slices.Max(r.uncontended)
+	return nil
+}
+
+// pilotThresholds returns the uncontended latency and the starvation threshold of each class under s.
+func (r *run) pilotThresholds(s *spec.Run) (uncontended []time.Duration, thresholds []reports.Threshold, err error) {
+	// The length of the run and its progress checks depend on the uncontended latency, which must include every delay.
+	if uncontended, thresholds, err = r.runPilots(s); err != nil {
+		return nil, nil, err
+	}
 
 	// Under the rule "late", the threshold alone must keep a rare delay from starving a request.
-	usual, found := withoutRareDelays(&r.spec)
-	if !found || r.spec.Get("starvation-rule") == result.RuleLate {
-		return nil
+	usual, found := withoutRareDelays(s)
+	if !found || s.Get("starvation-rule") == result.RuleLate {
+		return uncontended, thresholds, nil
 	}
 	_, lower, err := r.runPilots(&usual)
 	for k, t := range lower {
-		t.RareDelayNS = r.thresholds[k].AfterNS
+		t.RareDelayNS = thresholds[k].AfterNS
 		if t.AfterNS > 0 && float64(t.RareDelayNS) > minInflation*float64(t.AfterNS) {
-			r.thresholds[k] = t
+			thresholds[k] = t
 		}
 	}
-	return err
+	return uncontended, thresholds, err
 }
 
 // runPilots returns the mean latency of each class in the first pilot run of s, and its threshold over all of them.
@@ -248,7 +259,7 @@ func (r *run) runPilot() ([]idleLatency, error) {
 	if err := r.assemble(); err != nil {
 		return nil, err
 	}
-	defer r.closeWorkload()
+	defer r.workloads.Close()
 	if err := r.repl.Start(); err != nil {
 		return nil, err
 	}

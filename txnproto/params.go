@@ -172,6 +172,9 @@ func (p Params) Choice(name string) string { return p.get(name, ParamChoice) }
 // String returns a ParamString's value.
 func (p Params) String(name string) string { return p.get(name, ParamString) }
 
+// Text returns the value of a parameter of any kind as text, or "" if there is no such parameter.
+func (p Params) Text(name string) string { return p.values[name] }
+
 // NewParams validates the given values against their declarations. The error names the
 // parameter, the value and what is allowed. If the values select a granting policy, they may include its parameters,
 // as POLICY.NAME.

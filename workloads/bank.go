@@ -137,7 +137,7 @@ func newBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	if err := w.calibrateHomes(); err != nil {
 		return nil, err
 	}
-	w.stepper = newStepper(p, w.chooser, clients, 2)
+	w.stepper = newStepper(w.chooser, clients, 2)
 	return w, w.common(p)
 }
 
@@ -247,6 +247,7 @@ func (w *bank) Generator(seed rng.Seed, name string, client txnproto.ClientID) t
 // bankGenerator makes one client's programs.
 type bankGenerator struct {
 	origin
+	succession
 	w       *bank
 	streams streams
 	client  txnproto.ClientID
@@ -298,9 +299,12 @@ func (p *bankProgram) draw() {
 	}
 	s := w.draws.shapeOf(&p.gen.streams, p.n, 0)
 	p.class = classTransfer
-	if w.classOfClient != nil {
+	switch {
+	case w.classOfClient != nil:
 		p.class = w.classOfClient[p.gen.client]
-	} else if w.audit > 0 && s.Float64() < w.audit {
+	case p.gen.weights != nil:
+		p.class = p.gen.weights.pick(0, 0, s)
+	case w.audit > 0 && s.Float64() < w.audit:
 		p.class = classAudit
 	}
 	p.amount = 1 + txnproto.Value(s.Uint64n(w.amountMax))
@@ -309,7 +313,7 @@ func (p *bankProgram) draw() {
 
 func (p *bankProgram) drawKeys() {
 	w := p.gen.w
-	w.stepper.step(uint64(p.gen.client), p.n)
+	w.stepper.step(uint64(p.gen.client), &p.origin, p.n)
 	n := 2
 	if p.class == classAudit {
 		n = w.auditKeys

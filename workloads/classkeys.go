@@ -42,7 +42,7 @@ func (w *ycsb) setClassKeys(c *class, p txnproto.Params) (err error) {
 	if own.chooser, err = own.byShard.newChooser(cmp.Or(c.keys, w.keys)); err != nil {
 		return err
 	}
-	own.stepper = newStepper(p, own.chooser, int(w.clients), c.opsMax)
+	own.stepper = newStepper(own.chooser, int(w.clients), c.opsMax)
 	if c.keys == 0 { // A range of keys does not grow with the table.
 		own.grower, _ = own.chooser.(rng.Grower)
 	}

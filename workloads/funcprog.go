@@ -111,7 +111,9 @@ func (w *FuncWorkload) Check(final txnproto.View) error {
 
 // Generator implements txnproto.Workload.
 func (w *FuncWorkload) Generator(seed rng.Seed, name string, client txnproto.ClientID) txnproto.Generator {
-	return &funcGenerator{w: w, streams: newStreams(seed, name), client: client}
+	g := &funcGenerator{w: w, streams: newStreams(seed, name), client: client}
+	g.totals.coroutines = &w.coroutines
+	return g
 }
 
 // Pipeline implements txnproto.Pipeliner. Writes then go out with the next operation whose
@@ -125,6 +127,7 @@ func (w *FuncWorkload) Close() { w.coroutines.close() }
 // funcGenerator makes one client's programs.
 type funcGenerator struct {
 	origin
+	succession
 	w       *FuncWorkload
 	streams streams
 	client  txnproto.ClientID
@@ -145,10 +148,15 @@ func (g *funcGenerator) Next(recycled txnproto.Program) txnproto.Program {
 		p = &funcProgram{}
 	}
 	p.gen, p.origin, p.n, p.class, p.earlier, p.kept = g, g.origin, g.next, 0, 0, nil
-	if g.w.Class != nil {
+	p.number = g.totals.requests
+	switch {
+	case g.weights != nil:
+		p.class = g.weights.pick(g.client, p.n, g.w.draws.shapeOf(&g.streams, p.n, 0))
+	case g.w.Class != nil:
 		p.class = g.w.Class(g.client, p.n, g.w.draws.shapeOf(&g.streams, p.n, 0))
 	}
 	g.next++
+	g.totals.requests++
 	if g.w.After != nil {
 		return conductedProgram{p}
 	}
@@ -159,7 +167,8 @@ func (g *funcGenerator) Next(recycled txnproto.Program) txnproto.Program {
 type funcProgram struct {
 	gen     *funcGenerator
 	origin  origin
-	n       uint64
+	n       uint64 // within its phase
+	number  uint64 // see Tx.Number
 	class   txnproto.ClassID
 	earlier int // transactions of the request that have ended
 	kept    any // see Tx.Kept
@@ -212,7 +221,7 @@ func (p *funcProgram) Start(attempt int, fresh bool) {
 
 // Next implements txnproto.Program.
 func (p *funcProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {
-	pool := &p.gen.w.coroutines
+	pool := p.gen.totals.coroutines
 	if p.finished {
 		panic("workloads: Next called on a finished program")
 	}
@@ -265,7 +274,7 @@ func (p *funcProgram) abandon() {
 	if c := p.coroutine; c != nil {
 		p.tx.dead = true
 		if _, ok := c.resume(); ok { // else the function has panicked
-			p.gen.w.coroutines.put(c)
+			p.gen.totals.coroutines.put(c)
 		}
 	}
 }
@@ -292,8 +301,9 @@ func (tx *Tx) Class() txnproto.ClassID { return tx.program.class }
 // Client returns the client whose request it is.
 func (tx *Tx) Client() txnproto.ClientID { return tx.program.gen.client }
 
-// Number returns the request's number among those of its client, from 0.
-func (tx *Tx) Number() uint64 { return tx.program.n }
+// Number returns the request's number among those of its client, from 0. It keeps counting through the phases of a run, so
+// that it can number new rows.
+func (tx *Tx) Number() uint64 { return tx.program.number }
 
 // Earlier returns how many transactions of the request have ended before this one, under
 // FuncWorkload.After.

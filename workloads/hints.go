@@ -19,7 +19,7 @@ func (p *funcProgram) Hint(ops []txnproto.Op) []txnproto.Op {
 	if w.DecidesKeys == nil || w.After != nil { // the state of a session may decide the keys of a script
 		return ops
 	}
-	ahead := &funcProgram{gen: p.gen, origin: p.origin, n: p.n, class: p.class}
+	ahead := &funcProgram{gen: p.gen, origin: p.origin, n: p.n, number: p.number, class: p.class}
 	ahead.Start(1, false)
 	defer ahead.abandon()
 	var last *txnproto.Result

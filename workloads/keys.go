@@ -4,6 +4,7 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"time"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/param"
@@ -26,9 +27,11 @@ func keyParams(distribution string) []txnproto.Param {
 				continue
 			}
 			// The chooser checks the bounds, since they apply only if it is the selected one.
-			params = append(params, txnproto.Param{
-				Name: p.Name, Kind: txnproto.ParamFloat, Default: strconv.FormatFloat(p.Default, 'g', -1, 64), Help: p.Help + ", " + p.Range(),
-			})
+			d := txnproto.Param{Name: p.Name, Kind: txnproto.ParamFloat, Default: strconv.FormatFloat(p.Default, 'g', -1, 64), Help: p.Help + ", " + p.Range()}
+			if p.Name == everyName {
+				d = param.OrDuration(d)
+			}
+			params = append(params, d)
 		}
 	}
 	for i := range params[1:] {
@@ -39,7 +42,7 @@ func keyParams(distribution string) []txnproto.Param {
 		Name: "distribution", Kind: txnproto.ParamChoice, Default: distribution, Choices: choices,
 		Help: "key access distribution",
 	}
-	return params
+	return append(params, hotOffsetParam)
 }
 
 // newChooser makes the chooser that p asks for, over n keys.
@@ -54,13 +57,22 @@ func newSkewedChooser(p txnproto.Params, name string, theta float64, n uint64) (
 		return nil, err
 	}
 	params := make(map[string]float64, len(info.Params))
+	var period time.Duration
 	for _, d := range info.Params {
-		params[d.Name] = p.Float(d.Name)
+		if d.Name == everyName {
+			params[d.Name], period = parseEvery(p)
+		} else {
+			params[d.Name] = p.Float(d.Name)
+		}
 	}
 	if _, skewed := params["theta"]; skewed {
 		params["theta"] = theta
 	}
-	return rng.NewChooser(name, n, params)
+	c, err := rng.NewChooser(name, n, params)
+	if err != nil {
+		return nil, err
+	}
+	return placeKeys(c, p, name, period)
 }
 
 const sequentialKeys = "sequential"
@@ -68,27 +80,23 @@ const sequentialKeys = "sequential"
 // stepper positions a chooser whose keys depend on the request. For other choosers it does
 // nothing.
 type stepper struct {
-	chooser    rng.Stepper
-	sequential bool
-	clients    uint64
-	block      uint64 // keys that each request takes from the sequence
+	chooser rng.Chooser
+	clients uint64
+	block   uint64 // keys that each request takes from the sequence
 }
 
-func newStepper(p txnproto.Params, c rng.Chooser, clients, block int) stepper {
-	moving, _ := c.(rng.Stepper)
-	return stepper{moving, p.Choice("distribution") == sequentialKeys, uint64(clients), uint64(block)}
+func newStepper(c rng.Chooser, clients, block int) stepper {
+	return stepper{c, uint64(clients), uint64(block)}
 }
 
 // step prepares the draws of a client's n-th request.
-func (s *stepper) step(client, n uint64) {
-	if s.sequential {
+func (s *stepper) step(client uint64, from *origin, n uint64) {
+	if sequence, ok := s.chooser.(rng.Stepper); ok {
 		// Clients take blocks of keys round-robin. With YCSB's shared counter, a request's
 		// keys would depend on timing, and so on the protocol.
-		n = (n*s.clients + client) * s.block
+		sequence.Step((n*s.clients + client) * s.block)
 	}
-	if s.chooser != nil {
-		s.chooser.Step(n)
-	}
+	moveHotSet(s.chooser, from, n)
 }
 
 // keysParam is the number of rows at the start.

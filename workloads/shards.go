@@ -156,9 +156,7 @@ func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, 
 		}
 		part := &c.parts[shard]
 		c.distinct.Reset()
-		if moving, ok := part.chooser.(rng.Stepper); ok {
-			moving.Step(n)
-		}
+		moveHotSet(part.chooser, &from, n)
 		for i := first; i < items; i++ {
 			if c.shards[i] != shard {
 				continue

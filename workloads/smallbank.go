@@ -100,7 +100,7 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	if w.chooser, err = newChooser(p, customers); err != nil {
 		return nil, err
 	}
-	w.stepper = newStepper(p, w.chooser, clients, 1)
+	w.stepper = newStepper(w.chooser, clients, 1)
 	if w.byShard, err = newShardChoice(p, w.chooser, clients); err != nil {
 		return nil, err
 	}
@@ -127,10 +127,10 @@ func (w *smallBank) draw(tx *Tx) (customers [2]accounts, amount txnproto.Value) 
 	}
 	drawAmount := func() txnproto.Value { return txnproto.Value(1_00 + s.Uint64n(99_00)) }
 	if w.byShard.parts != nil {
-		w.byShard.draw(s, uint64(tx.Client()), tx.program.origin, tx.Number(), n, func(i int, in *part, c uint64) { customers[i] = accounts{in.row(2 * c), in.row(2*c + 1)} })
+		w.byShard.draw(s, uint64(tx.Client()), tx.program.origin, tx.program.n, n, func(i int, in *part, c uint64) { customers[i] = accounts{in.row(2 * c), in.row(2*c + 1)} })
 		return customers, drawAmount()
 	}
-	w.stepper.step(uint64(tx.Client()), tx.Number())
+	w.stepper.step(uint64(tx.Client()), &tx.program.origin, tx.program.n)
 	first := txnproto.Key(w.chooser.Next(s))
 	customers[0], amount = accountsOf(first), drawAmount()
 	if n == 2 {

@@ -119,7 +119,7 @@ type ycsb struct {
 	mix        mix
 	keys       uint64
 	clients    uint64
-	newest     *newestKeys // set if grower is
+	newest     *newestKeys // set if grower is, in any phase
 	scanMin    uint64
 	scans      rng.Chooser
 	valueBytes int
@@ -136,6 +136,8 @@ type ycsb struct {
 	draws      draws
 	hotOp      int // of workload hot-row: the number, from 1, of the operation on that row
 
+	inserts, deletes bool // some transaction does, in any phase
+
 	classOfClient []txnproto.ClassID // nil unless the clients are dedicated
 }
 
@@ -149,6 +151,7 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	if w.mix, err = ycsbMix(p, w.opThink); err != nil {
 		return nil, err
 	}
+	w.inserts, w.deletes = w.mix.has(txnproto.Insert), w.mix.has(txnproto.Delete)
 	for i := range w.mix.classes {
 		if err := w.mix.classes[i].checkKeys(w.keys); err != nil {
 			return nil, err
@@ -157,7 +160,7 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	if w.chooser, err = newChooser(p, w.keys); err != nil {
 		return nil, err
 	}
-	w.stepper = newStepper(p, w.chooser, clients, w.mix.opsMax())
+	w.stepper = newStepper(w.chooser, clients, w.mix.opsMax())
 	w.grower, _ = w.chooser.(rng.Grower)
 	if w.grower != nil {
 		w.newest = newNewestKeys(w.keys)
@@ -291,7 +294,7 @@ func (w *ycsb) Initial(txnproto.Key) txnproto.Value { return 0 }
 func (w *ycsb) ValueBytes() int { return w.valueBytes }
 
 // HasInvariant reports whether Check can fail. With both inserts and deletes, any set of keys may remain.
-func (w *ycsb) HasInvariant() bool { return !w.mix.has(txnproto.Insert) || !w.mix.has(txnproto.Delete) }
+func (w *ycsb) HasInvariant() bool { return !w.inserts || !w.deletes }
 
 // Check implements txnproto.Workload. Independent operations keep no invariant
 // over rows; what can be held of one is that its key was the workload's to write,
@@ -299,12 +302,12 @@ func (w *ycsb) HasInvariant() bool { return !w.mix.has(txnproto.Insert) || !w.mi
 func (w *ycsb) Check(final txnproto.View) error {
 	var bad error
 	final.Inserted(func(r txnproto.Row) {
-		if bad == nil && !w.mix.has(txnproto.Insert) {
+		if bad == nil && !w.inserts {
 			bad = fmt.Errorf("key %d exists, but no transaction inserts it", r.Key)
 		}
 	})
 	final.Deleted(func(k txnproto.Key) {
-		if bad == nil && !w.mix.has(txnproto.Delete) {
+		if bad == nil && !w.deletes {
 			bad = fmt.Errorf("key %d is missing, but no transaction deletes it", k)
 		}
 	})
@@ -319,11 +322,11 @@ func (w *ycsb) Generator(seed rng.Seed, name string, client txnproto.ClientID) t
 // ycsbGenerator makes one client's programs.
 type ycsbGenerator struct {
 	origin
-	w        *ycsb
-	streams  streams
-	client   uint64
-	next     uint64 // number of the coming program
-	inserted uint64 // rows inserted by the programs before it
+	succession
+	w       *ycsb
+	streams streams
+	client  uint64
+	next    uint64 // number of the coming program
 }
 
 // Next implements txnproto.Generator.
@@ -336,8 +339,8 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 		newest.acknowledge(p.ops) // The caller may have skipped the recycled program, or not reported its end.
 		p.drawable = newest.drawable()
 	}
-	p.gen, p.origin, p.n, p.inserted, p.wait = g, g.origin, g.next, g.inserted, g.w.wait
-	g.inserted += p.draw()
+	p.gen, p.origin, p.n, p.inserted, p.wait = g, g.origin, g.next, g.totals.inserts, g.w.wait
+	g.totals.inserts += p.draw()
 	p.together = g.w.together && !g.w.pausesEachOp(&g.w.mix.classes[p.class])
 	g.next++
 	return p
@@ -413,7 +416,11 @@ func (p *ycsbProgram) draw() (inserts uint64) {
 func (p *ycsbProgram) drawShape() (inserts uint64) {
 	w := p.gen.w
 	s := w.draws.shapeOf(&p.gen.streams, p.n, p.fresh)
-	if class := w.mix.pick(s); w.classOfClient != nil {
+	class := w.mix.pick(s)
+	if p.gen.weights != nil {
+		class = p.gen.weights.pick(0, 0, s)
+	}
+	if w.classOfClient != nil {
 		p.class = w.classOfClient[p.gen.client]
 	} else if p.fresh == 0 {
 		p.class = class
@@ -465,7 +472,7 @@ const newKeys = 0x6e6577 // sets the draws apart from others
 func (p *ycsbProgram) drawKeys() {
 	w := p.gen.w
 	from := w.mix.classes[p.class].choice
-	from.stepper.step(p.gen.client, p.n)
+	from.stepper.step(p.gen.client, &p.origin, p.n)
 	if from.grower != nil {
 		from.grower.SetN(min(p.drawable, rng.MaxKeys))
 	}

@@ -29,6 +29,9 @@ func (k *Class) Abandoned() uint64 { return k.misses().Abandoned }
 
 // goodputOf equals the throughput of a class that has no deadline.
 func (r *Result) goodputOf(k *Class) float64 {
+	if p := r.phaseOf(k.Name); p != nil && p.Goodput != nil {
+		return *p.Goodput
+	}
 	return r.throughputOf(k) * (1 - stats.Ratio(k.misses().Committed, k.Committed))
 }
 
@@ -55,6 +58,9 @@ func countsErrors(r *Result, _ *Class) bool {
 
 // rejectedOf returns a class's share of the rejected arrivals, which have no class yet.
 func (r *Result) rejectedOf(k *Class) float64 {
+	if p := r.phaseOf(k.Name); p != nil {
+		return float64(p.TurnedAway)
+	}
 	if r.Requests() == 0 {
 		return float64(r.TurnedAway)
 	}

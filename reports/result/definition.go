@@ -137,7 +137,7 @@ func (d *Definition) Value(r *Result, class string) float64 {
 	if class == metric.All {
 		return d.get(r, r.whole())
 	}
-	return d.get(r, cmp.Or(r.Class(class), r.regionalClass(class), &Class{}))
+	return d.get(r, cmp.Or(r.Class(class), r.group(class), &Class{}))
 }
 
 // HalfWidth returns the half-width of the run's own confidence interval for all requests, or -1 if it
@@ -149,8 +149,13 @@ func (d *Definition) HalfWidth(r *Result) float64 {
 	return d.interval(&r.Confidence).Half
 }
 
-// half is like HalfWidth for the class k. Only the class of all requests has a confidence interval.
+// half is like HalfWidth for the class k. Only all requests, and the throughput of a phase, have a confidence interval.
 func (d *Definition) half(r *Result, k *Class) float64 {
+	if d.Name == "throughput" {
+		if p := r.phaseOf(k.Name); p != nil {
+			return p.Throughput.Half
+		}
+	}
 	if k.Name != metric.All {
 		return stats.NoInterval
 	}

@@ -41,7 +41,7 @@ func (r *Result) latenciesOf(k *Class) percentile.Histogram {
 
 // checkHistograms rejects a histogram that is malformed, or that contradicts the other fields of its class.
 func (r *Result) checkHistograms() error {
-	classes := slices.Concat(r.Classes, r.regionalClasses())
+	classes := slices.Concat(r.Classes, r.groups())
 	if !slices.ContainsFunc(classes, func(k Class) bool { return k.LatencyHistogram != "" || k.UnfinishedHistogram != "" }) {
 		return nil // a result before version 0.7
 	}

@@ -23,6 +23,9 @@ func (r *Result) throughputOf(k *Class) float64 {
 	if k.Name == metric.All || r.WindowNS <= 0 {
 		return r.Throughput
 	}
+	if p := r.phaseOf(k.Name); p != nil {
+		return p.Throughput.Mean
+	}
 	return float64(k.Committed) / (float64(r.WindowNS) / 1e9)
 }
 
@@ -33,7 +36,7 @@ func (r *Result) starvedOf(k *Class) float64 {
 	return stats.Ratio(k.Starved, k.Requests())
 }
 
-// Measure returns a metric of a transaction class, of "all", of a client zone such as "zone:tokyo", or of a
+// Measure returns a metric of a transaction class, of "all", of a client zone such as "zone:tokyo", of a phase such as "phase:sale", or of a
 // locality such as "multi-home". name is a CSV metric or a top-level number of the JSON result; the name of a
 // total may be followed by /commit to divide it by the number of commits. Any percentile has a name like
 // latency_p99.99_ns.
@@ -65,15 +68,15 @@ func (r *Result) Estimate(class, name string) (Interval, bool) {
 	}
 }
 
-// MeasuredClass returns a transaction class, "all", a client zone or a locality, or nil if the run lacks it.
+// MeasuredClass returns a transaction class, "all", a client zone, a locality or a phase, or nil if the run lacks it.
 // A transaction class may have another spelling, such as NewOrder for new-order.
 func (r *Result) MeasuredClass(class string) *Class {
 	switch k := r.Class(class); {
 	case class == metric.All, k != nil && len(r.Classes) == 1:
 		return r.whole()
 	case k == nil:
-		if regional := r.regionalClass(class); regional != nil {
-			return regional
+		if group := r.group(class); group != nil {
+			return group
 		}
 		for i := range r.Classes {
 			if name := r.Classes[i].Name; input.Identifier(class, []string{name}) == name {
@@ -124,7 +127,7 @@ func CSVMetrics(results []*Result) []Definition {
 }
 
 // Values returns the run's values of the metrics: for all requests, then by class if there are
-// several, then by client zone and by locality.
+// several, then by client zone, by locality and by phase.
 func (r *Result) Values(metrics []Definition) (all []Value) {
 	add := func(k *Class) {
 		for i := range metrics {
@@ -139,7 +142,7 @@ func (r *Result) Values(metrics []Definition) (all []Value) {
 			add(&r.Classes[i])
 		}
 	}
-	for _, k := range r.regionalClasses() {
+	for _, k := range r.groups() {
 		add(&k)
 	}
 	return all

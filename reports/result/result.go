@@ -143,6 +143,8 @@ type Result struct {
 	ClientGroups []ClientGroup `json:"client_groups,omitempty"`
 	// Zones is nil on a network of one zone, and in results before version 0.4.
 	Zones *Zones `json:"zones,omitempty"`
+	// Phases is nil unless the run has the setting phases.
+	Phases []Phase `json:"phases,omitempty"`
 	// FollowerReads is nil unless the run has --read-path follower.
 	FollowerReads *FollowerReads `json:"follower_reads,omitempty"`
 	// RegionLoss is nil unless the run replicates asynchronously between several regions.
@@ -450,14 +452,15 @@ func (f *FollowerReads) Served() uint64 { return f.AtFollowers + f.AtLeaders }
 // FollowerShare returns the share of the operations that followers served.
 func (f *FollowerReads) FollowerShare() float64 { return stats.Ratio(f.AtFollowers, f.Served()) }
 
-// OverTime is the time series of commits and aborts. It divides the window into at most 64 steps of
-// equal length, and omits a final partial step.
+// OverTime is the time series of commits and aborts. It divides a phase, or the window, into steps of
+// equal length, and omits a final partial step. The window has at most 64.
 type OverTime struct {
-	StepNS   int64    `json:"step_ns"`            // the length of a step
-	Commits  []uint64 `json:"commits"`            // the commits in each step
-	Aborts   []uint64 `json:"aborted_attempts"`   // the aborted attempts in each step
-	Arrivals []uint64 `json:"arrivals,omitempty"` // open loop: the arrivals in each step, including rejected ones
-	Backlog  []uint64 `json:"backlog,omitempty"`  // open loop: the requests that are queued or in progress at the end of each step
+	StepNS    int64    `json:"step_ns"`              // the length of a step
+	Commits   []uint64 `json:"commits"`              // the commits in each step
+	Aborts    []uint64 `json:"aborted_attempts"`     // the aborted attempts in each step
+	Arrivals  []uint64 `json:"arrivals,omitempty"`   // open loop: the arrivals in each step, including rejected ones
+	Backlog   []uint64 `json:"backlog,omitempty"`    // open loop: the requests that are queued or in progress at the end of each step
+	LatencyNS []int64  `json:"latency_ns,omitempty"` // in a phase: the mean latency of the commits in each step, or 0 without any
 }
 
 // Wall has the measurements that depend on the machine that ran the simulation.

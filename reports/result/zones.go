@@ -76,12 +76,17 @@ func (r *Result) LocalityClasses() []Class {
 	return r.Zones.Locality
 }
 
-// regionalClasses returns ZoneClasses followed by LocalityClasses.
-func (r *Result) regionalClasses() []Class { return append(r.ZoneClasses(), r.LocalityClasses()...) }
+// groups returns the requests by zone, by locality and by phase.
+func (r *Result) groups() []Class {
+	return slices.Concat(r.ZoneClasses(), r.LocalityClasses(), r.PhaseClasses())
+}
 
-// regionalClass returns the named element of regionalClasses, or nil.
-func (r *Result) regionalClass(name string) *Class {
-	for _, k := range r.regionalClasses() {
+// group returns the named element of groups, or nil.
+func (r *Result) group(name string) *Class {
+	if p := r.phaseOf(name); p != nil {
+		return p.asClass()
+	}
+	for _, k := range slices.Concat(r.ZoneClasses(), r.LocalityClasses()) {
 		if k.Name == name {
 			return &k
 		}

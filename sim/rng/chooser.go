@@ -38,9 +38,8 @@ type Chooser interface {
 	Key(rank uint64) uint64
 }
 
-// Stepper is a Chooser whose hot keys move over time. The consumer counts time in logical
-// steps, such as its request number. Virtual time would differ between protocols, and so would
-// the generated programs.
+// Stepper is a Chooser whose hot keys move over time. The consumer counts time in steps, such as
+// the requests per client. Consumers that are to conflict must agree on the step.
 type Stepper interface{ Step(step uint64) }
 
 // Grower is a Chooser whose hot keys are the most recent ones of a growing set.
@@ -105,7 +104,7 @@ var choosers = withParams([]ChooserInfo{
 	{
 		Name: "moving-hotspot", Help: "hotspot whose hot set periodically shifts by its own size",
 		declared: []param.Param{hotData, hotOps, {
-			Name: "every", Help: "requests per client between shifts of the hot set",
+			Name: "every", Help: "virtual time, or requests per client, between shifts of the hot set",
 			Kind: param.Float, Default: "1000", Min: 1, Max: 1e12,
 		}},
 		make: func(n uint64, v []float64) Chooser { return NewMovingHotspot(n, v[0], v[1], uint64(v[2])) },

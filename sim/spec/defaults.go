@@ -70,14 +70,14 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if f.Name == "protocol" && d.protocols != nil {
 		return d.protocols
 	}
-	if v := d.upgrade.formerDefault(f.Name, r); v != "" {
+	if v := d.upgrade.formerDefault(f.Name, r); v != "" && r.phaseDefault(f.Name) == "" {
 		return f.splitDefault(v)
 	}
 	// Timeouts and retransmissions have a cost, which the baseline of a fault plan must have too.
 	if f.Name == failureDetectionName && d.given.plansFailures() {
 		return []string{"true"}
 	}
-	if f.Name == "duration" {
+	if f.Name == "duration" && !r.HasPhases() {
 		if v := d.faultPlanDuration(r); v != "" {
 			return []string{v}
 		}
@@ -232,7 +232,7 @@ func (f *Field) defaultIn(r *Run) string {
 
 // commonDefaultIn is like defaultIn, but ignores the protocol's own defaults.
 func (f *Field) commonDefaultIn(r *Run) string {
-	if d := r.regionalDefault(f.Name); d != "" {
+	if d := cmp.Or(r.phaseDefault(f.Name), r.regionalDefault(f.Name)); d != "" {
 		return d
 	}
 	own := 0

@@ -76,14 +76,14 @@ func (r *Run) ExtendsRequests() bool {
 	return r.extension.requests && r.extension.minRequests == r.Requests && r.canExtend(extendRequests)
 }
 
-// canExtend reports whether the run could extend a setting. Finite workloads and fault plans have no
+// canExtend reports whether the run could extend a setting. Finite workloads, phases and fault plans have no
 // steady state to wait for, and duration and precision are stopping rules of their own.
 func (r *Run) canExtend(setting string) bool {
 	if setting != extendWarmup && setting != extendRequests {
 		return false
 	}
 	finite := r.PerClient > 0 || workloadInfo(r.Workload).Requests > 0
-	return !finite && !r.HasFaults() && !r.DetectsFailures() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
+	return !finite && !r.ChangesOverTime() && !r.HasFaults() && !r.DetectsFailures() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
 }
 
 // chooseExtension sets extend in a run whose other settings are chosen. By default, a run extends the

@@ -63,13 +63,13 @@ type paramUse struct {
 
 // paramUses returns the given parameters that a run has.
 func (a assignments) paramUses(r *Run) (all []paramUse) {
-	for _, o := range paramOwnersOf(r) {
+	for owner, o := range paramOwnersOf(r) {
 		for i := range o.declared {
 			use := paramUse{owner: o, Param: &o.declared[i]}
 			if use.key = o.keyIn(a, use.Name); !a.has(use.key) {
 				continue
 			}
-			if param.IsConditional(use.Param) {
+			if param.IsConditional(use.Param) && !r.metInPhase(owner, use.Param) {
 				use.unmet = param.Unmet(use.Param, o.context())
 			}
 			all = append(all, use)

@@ -161,6 +161,9 @@ func CheckMetricScope(r *Run, m metric.Metric) error {
 	if m.NeedsZones() {
 		return m.CheckZones(r.ReportedZones())
 	}
+	if m.OfPhase() {
+		return m.CheckPhases(r.MeasuredPhases())
+	}
 	w, err := r.NewWorkload()
 	if err != nil {
 		return nil // Validate reports it

@@ -78,7 +78,11 @@ func (p printer) field(f *Field) string {
 	if len(values) == 0 {
 		return ""
 	}
-	if f.Name == conditionalName {
+	if f.Name == phasesName {
+		list, _ := parsePhases(values[0]) // The parser has validated it.
+		values = phaseTexts(list)
+	}
+	if f.Name == conditionalName || f.Name == phasesName {
 		lines := []string{f.Name + ": # " + f.Help}
 		for _, entry := range values {
 			lines = append(lines, "  - "+p.scalar(entry, f.Kind))

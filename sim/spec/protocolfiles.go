@@ -2,11 +2,13 @@ package spec
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/protofile"
 	"interleave/internal/engine/clienthook"
+	"interleave/txnproto"
 	"interleave/workloads/pgbench"
 )
 
@@ -57,7 +59,9 @@ func (r *Run) scans() bool {
 	if r.Workload == pgbench.Name {
 		return true
 	}
-	w, _ := r.NewWorkload() // The validator reports an invalid workload.
-	scanning, ok := w.(clienthook.Scanning)
-	return ok && scanning.Scans()
+	set, err := r.NewWorkloads() // The validator reports an invalid workload.
+	return err == nil && slices.ContainsFunc(set.Instances, func(w txnproto.Workload) bool {
+		scanning, ok := w.(clienthook.Scanning)
+		return ok && scanning.Scans()
+	})
 }

@@ -182,6 +182,7 @@ var releases = []release{{
 	figures:   figuresWithoutMap,
 }, {
 	version:        "0.10.0",
+	defaults:       []formerDefault{{hotSetName, hotSetPerClient, nil}},
 	mergesIdleRuns: true,
 }, {
 	version: "0.11.0",

@@ -60,6 +60,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.NoSQLSession: func(r *Run) bool {
 		return !registry.Is(registry.Workload, r.Workload, "sql")
 	},
+	settingtable.MovingHotSet: (*Run).movesHotSet,
 
 	settingtable.AtPeak:      func(r *Run) bool { return r.Peak },
 	settingtable.ManyClients: func(r *Run) bool { return r.Clients > baseClients || r.Peak },

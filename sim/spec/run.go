@@ -44,6 +44,9 @@ type Run struct {
 
 	AdmissionOrder string // the admission policy; "" means fifo
 
+	HotSet string    // shared or per-client; "" means shared
+	phases phaseList // see Phases; the setting phases of Set changes them
+
 	DedicatedClients bool // each client of a closed loop runs only one transaction class
 
 	Shards         int

@@ -48,6 +48,10 @@ func (f *Field) schema() schema {
 			s["anyOf"] = append(s["anyOf"].([]any), schema{"type": "string", "pattern": `,|\.\.`})
 		}
 	}
+	if f.Name == phasesName {
+		mapping := schema{"type": "object", "required": []string{"name", "duration"}}
+		s = schema{"anyOf": []any{one, schema{"type": "array", "items": schema{"anyOf": []any{one, mapping}}, "minItems": 1, "maxItems": maxPhases}}}
+	}
 	s["description"] = f.Help
 	if f.Default != "" {
 		s["default"] = f.schemaDefault()

@@ -139,6 +139,7 @@ func (s *Spec) Expand() ([]Run, error) {
 	s.notes.warnOfClassSweep(s.given["classes"].values)
 	s.notes.add(upgraderOf(s.given).notes(runs)...)
 	s.notes.add(usage{s.given, runs}.notes()...)
+	s.notes.add(usage{s.given, runs}.phaseNotes()...)
 	separateOutputFiles(runs)
 	return runs, nil
 }
@@ -147,6 +148,9 @@ func (s *Spec) Expand() ([]Run, error) {
 func (s *Spec) tryExpand() ([]Run, error) {
 	if s.given.has("requests") && s.given.has("duration") {
 		return nil, conflictf([]string{"duration", "requests"}, "%s cannot be given with requests (%s): want one of them", s.given.brief("duration"), s.given.brief("requests"))
+	}
+	if err := s.given.checkPhaseLength(); err != nil {
+		return nil, err
 	}
 	named, err := s.newRowSweep()
 	if err != nil {

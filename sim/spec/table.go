@@ -293,6 +293,8 @@ func clientFields() []Field {
 			Help: "a request holds its slot during retry backoff instead of queueing again",
 		}, func(r *Run) *bool { return &r.KeepPlace }),
 		admissionOrderField(),
+		phasesField(),
+		hotSetField(),
 	}
 }
 

@@ -213,7 +213,7 @@ var preventExtension = []string{"crash", "fault", "per-client", "workload", "dur
 // checkExtend rejects a value of extend that applies to no run.
 func (u usage) checkExtend() error {
 	if v := u.given.get("extend"); v != "" && v != extendNone && !anyRun(u.runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
-		const format = "%s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
+		const format = "%s has no effect: want none (runs with faults, phases or a finite workload are never extended; duration and precision disable extending requests)"
 		return conflictf(append([]string{"extend"}, preventExtension...), format, v)
 	}
 	return nil

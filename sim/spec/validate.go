@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/engine/dedicated"
 	"interleave/internal/engine/execmode"
+	"interleave/internal/engine/phases"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -28,7 +29,7 @@ func (r *Run) Validate() error { return validateRun(r, &workloadCache{}) }
 func validateRun(r *Run, cache *workloadCache) error {
 	v := validator{run: r}
 	v.protocol, _ = txnproto.ProtocolNamed(r.Protocol)
-	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, v.checkClockRange} {
+	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, v.checkClockRange} {
 		if err := check(); err != nil {
 			return err
 		}
@@ -153,27 +154,37 @@ func checkWorkload(r *Run) error {
 	case info.Clients > 0 && r.Clients != info.Clients:
 		return inapplicablef("clients", "workload", "%d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
 	}
-	w, err := r.NewWorkload()
-	var placement nodes.Placement
+	set, err := r.NewWorkloads()
 	if err == nil {
-		placement, err = nodes.Place(w, r.Placement, r.Shards)
+		err = checkWorkloadUse(new(r.AtStart()), set)
 	}
-	if err == nil {
-		err = checkWorkloadHomes(r, w, placement)
-	}
-	if err == nil {
-		_, err = r.Priorities(w)
-	}
-	if err == nil {
-		err = checkDeadlines(r, w)
-	}
-	if err == nil && r.DedicatedClients {
-		err = checkDedicatedClients(r, dedicated.Classes(w))
+	if err == nil && r.ChangesOverTime() {
+		err = checkPhaseInserts(r)
 	}
 	if c, ok := errors.AsType[*workloads.Clash](err); ok {
 		return conflictOf(workloadParamKeys(c.Params), err)
 	}
 	return err
+}
+
+func checkWorkloadUse(r *Run, set *phases.Set) error {
+	for _, w := range set.Instances {
+		placement, err := nodes.Place(w, r.Placement, r.Shards)
+		if err != nil {
+			return err
+		}
+		if err := checkWorkloadHomes(r, w, placement); err != nil {
+			return err
+		}
+	}
+	w := set.Main()
+	if _, err := r.Priorities(w); err != nil {
+		return err
+	}
+	if err := checkDeadlines(r, w); err != nil || !r.DedicatedClients {
+		return err
+	}
+	return checkDedicatedClients(r, dedicated.Classes(w))
 }
 
 // checkDedicatedClients checks that the clients can be divided among a number of classes.
@@ -197,5 +208,5 @@ func sameWorkload(r, o *Run) bool {
 		return false
 	}
 	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority && r.DedicatedClients == o.DedicatedClients &&
-		r.Deadline == o.Deadline && r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam) && sameHomes(r, o)
+		r.phases.text == o.phases.text && r.Deadline == o.Deadline && r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam) && sameHomes(r, o)
 }

@@ -13,8 +13,17 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// NewWorkload creates the run's workload.
+// NewWorkload creates the run's workload. With phases, it is that of the first phase which has all the classes.
 func (r *Run) NewWorkload() (txnproto.Workload, error) {
+	set, err := r.NewWorkloads()
+	if err != nil {
+		return nil, err
+	}
+	return set.Main(), nil
+}
+
+// newWorkload is NewWorkload without the phases.
+func (r *Run) newWorkload() (txnproto.Workload, error) {
 	generators := r.Clients
 	if r.Rate > 0 {
 		generators = 1
@@ -56,10 +65,22 @@ func isSQL(workload string) bool { return registry.Is(registry.Workload, workloa
 type workloadConfig struct {
 	declared []txnproto.Param
 	values   map[string]string
+	phases   []phase
 }
 
 func (r *Run) workload() workloadConfig {
-	return workloadConfig{workloadParams(r.Workload), r.WorkloadParam}
+	return workloadConfig{workloadParams(r.Workload), r.WorkloadParam, r.phases.list}
+}
+
+// distributions returns the key distribution of the run, and those of its phases.
+func (w workloadConfig) distributions() []string {
+	all := []string{w.values["distribution"]}
+	for i := range w.phases {
+		if d := w.phases[i].get("distribution"); d != "" && !slices.Contains(all, d) {
+			all = append(all, d)
+		}
+	}
+	return all
 }
 
 // uses reports whether the workload has a parameter. The parameter of a key distribution is used only
@@ -69,7 +90,7 @@ func (w workloadConfig) uses(name string) bool {
 		return false
 	}
 	owners := distributionsWith[name]
-	return len(owners) == 0 || slices.Contains(owners, w.values["distribution"]) ||
+	return len(owners) == 0 || slices.ContainsFunc(w.distributions(), func(d string) bool { return slices.Contains(owners, d) }) ||
 		!hasParam(w.declared, "distribution") // without a key distribution, name is an ordinary workload parameter
 }
 

@@ -145,6 +145,9 @@ func (l *yamlLoader) loadField(key string, e *ast.MappingValueNode) error {
 	}
 	switch v := e.Value.(type) {
 	case *ast.SequenceNode:
+		if key == phasesName {
+			return l.loadPhases(v)
+		}
 		if !f.Many {
 			return l.errorAt(v, "%s takes one value: want %s", names.Shown(key), f.Allowed())
 		}

@@ -41,11 +41,11 @@ func (c *Clients) arrivalSource(w txnproto.Workload, id txnproto.ClientID) txnpr
 	switch {
 	case p.source != nil:
 	case id == 0:
-		p.source = w.Generator(c.seed, "arrivals", id)
+		p.source = c.newGenerator(w, "arrivals", id)
 	case c.cfg.Arrivals.OneGenerator:
 		p.source = c.sessions[0].request.gen
 	default:
-		p.source = w.Generator(c.seed, "arrivals/"+strconv.Itoa(int(id)), id)
+		p.source = c.newGenerator(w, "arrivals/"+strconv.Itoa(int(id)), id)
 	}
 	return p.source
 }

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"strconv"
 	"time"
 
@@ -50,17 +49,21 @@ type Clients struct {
 	latencyN     int64
 	slowest      time.Duration // the highest latency of a request that has ended
 
+	phases     []clienthook.Phase // at least one
+	started    event.Time         // the origin of the times of phases and surges
+	generators uint64             // the number of sources of requests
+
 	// Closed loop.
 	wakes    []event.Time  // indexed by client ID: when the client's latest think time between requests ends
 	pauses   time.Duration // the sum of all think times drawn so far
 	thinkKey uint64
+	startKey uint64
 	buffered occupancy // of all retry buffers
 
 	// Open loop.
 	arrivals   *rng.Stream
 	gap        rng.Dist // the interarrival time
-	surges     surge.Schedule
-	started    event.Time // the origin of the times of surges
+	surges     surge.Steps
 	originKey  uint64
 	pools      []arrivalPool
 	turnedAway uint64
@@ -100,7 +103,11 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	c.admission.init(c)
 	c.begins, _ = cfg.Observer.(clienthook.BeginObserver)
 	c.backoffKey = seed.Key("clients/backoff")
-	c.thinkKey = seed.Key("clients/think")
+	c.thinkKey, c.startKey = seed.Key("clients/think"), seed.Key("clients/start")
+	c.phases = []clienthook.Phase{{Clients: cfg.Clients, Think: cfg.Think}}
+	if cfg.Changes != nil && cfg.Changes.Phases != nil {
+		c.phases = cfg.Changes.Phases
+	}
 	c.hThought = loop.HandleKind("client.thought", event.KindThinkTime, func(i uint64) { c.sessions[i].attempt.advance(nil) })
 	c.hRetry = loop.HandleKind("client.retry", event.KindBackoff, func(i uint64) {
 		if !c.closing {
@@ -124,7 +131,7 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	c.hTimeout = loop.Handle("client.timeout", func(token uint64) { c.sessions[token>>32].router.onTimeout(token) })
 	c.hCutOff = loop.Handle("client.cut-off", c.cutOff)
 	if cfg.Overload != nil {
-		c.surges = cfg.Overload.Surges
+		c.surges = cfg.Overload.Surges.Steps()
 		c.deadlines = newDeadlines(c, cfg.Overload)
 	}
 	if cfg.hasDriver() {
@@ -144,7 +151,7 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 		if open {
 			gen = c.arrivalSource(w, id)
 		} else {
-			gen = w.Generator(seed, "client/"+strconv.Itoa(i), id)
+			gen = c.newGenerator(w, "client/"+strconv.Itoa(i), id)
 		}
 		c.sessions[i] = &backing[i]
 		c.sessions[i].init(c, id, gen)
@@ -152,27 +159,28 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	return c
 }
 
+func (c *Clients) newGenerator(w txnproto.Workload, name string, id txnproto.ClientID) txnproto.Generator {
+	c.generators++
+	return w.Generator(c.seed, name, id)
+}
+
 // Len returns the number of sessions.
 func (c *Clients) Len() int { return len(c.sessions) }
 
 // Start schedules the first arrival of an open loop, or the first request of each client of a closed one.
 func (c *Clients) Start() {
+	c.started = c.loop.Now()
 	if c.cfg.Rate > 0 {
 		c.fillPools()
-		c.started = c.loop.Now()
 		c.scheduleArrival()
 		return
 	}
-	key := c.seed.Key("clients/start")
-	for i := range c.sessions {
+	for _, s := range c.sessions {
 		if c.cfg.AtOnce {
-			c.pause(c.sessions[i], 0)
-			continue
+			c.pause(s, 0)
+		} else {
+			c.pause(s, c.startDelay(s.id, 0))
 		}
-		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(cmp.Or(c.cfg.StartSpread, clienthook.StartSpread)))
-		// A client begins with a think time. Otherwise all clients would start their first requests at once.
-		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
-		c.pause(c.sessions[i], at)
 	}
 }
 
@@ -181,7 +189,7 @@ func (c *Clients) scheduleNext(s *session) {
 	switch {
 	case c.closing:
 	case c.cfg.Rate == 0:
-		d := c.cfg.Think.At(rng.Hash(c.thinkKey, s.request.key()))
+		d := c.phases[c.phaseAt(c.loop.Now())].Think.At(rng.Hash(c.thinkKey, s.request.key()))
 		if p, ok := s.request.prog.(txnproto.Pauser); ok {
 			d += p.PauseAfter()
 		}
@@ -195,6 +203,9 @@ func (c *Clients) scheduleNext(s *session) {
 
 // drawRequest gives a request its ID, and the next program of gen.
 func (c *Clients) drawRequest(gen txnproto.Generator, recycled txnproto.Program, arrival event.Time) drawnRequest {
+	if g, ok := gen.(clienthook.ProgressSetter); ok {
+		g.SetProgress(c.progressAt(arrival))
+	}
 	c.requests++
 	return drawnRequest{txnproto.RequestID(c.requests), gen.Next(recycled), arrival}
 }

@@ -9,14 +9,16 @@ import (
 
 // pause schedules the next request of a closed loop's client after the think time d.
 func (c *Clients) pause(s *session, d time.Duration) {
-	now := c.loop.Now()
-	c.wakes[s.id] = now + min(event.Time(d), event.Never-now)
-	c.pauses += c.wakes[s.id].Sub(now)
-	c.loop.At(c.wakes[s.id], c.hStart, uint64(s.id))
+	wake := c.wakeTime(s.id, d)
+	c.wakes[s.id] = wake
+	c.pauses += wake.Sub(c.loop.Now()) // It may overflow, which Paused reverses.
+	if wake != event.Never {
+		c.loop.At(wake, c.hStart, uint64(s.id))
+	}
 }
 
 // Paused returns the total think time that the clients of a closed loop have spent between requests. It includes
-// the time for which they have slept with a full retry buffer.
+// the time for which they have slept with a full retry buffer, and the phases in which they were not active.
 func (c *Clients) Paused() time.Duration {
 	sum := c.pauses
 	for _, wake := range c.wakes {

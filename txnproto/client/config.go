@@ -82,6 +82,7 @@ type Config struct {
 	ArrivalRegions interface{ OfClient(client int) int }
 	Arrivals       clienthook.Arrivals
 	Overload       *clienthook.Overload // optional; a pointer, so that Config stays comparable
+	Changes        *clienthook.Changes  // optional
 	// Policies, if set, decide on backoffs and admissions. Otherwise Retry does, and requests are admitted in order.
 	Policies *policies.Set
 

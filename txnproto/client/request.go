@@ -20,7 +20,8 @@ type request struct {
 	prog      txnproto.Program
 	conductor txnproto.Conductor // the program, if it implements txnproto.Conductor; otherwise nil
 	// seq is the request's sequence number at its client, from 1. Unlike the RequestID, it does not depend on the
-	// progress of other clients, so it names the same request under every protocol.
+	// progress of other clients, so it names the same request under every protocol. To keep that so, it jumps to a fixed
+	// value at the start of each phase.
 	seq      uint64
 	attempts int // the number of attempts begun, over all transactions of the request
 	// furthest is the highest number of operations that an aborted attempt with the same keys has completed.
@@ -47,7 +48,12 @@ type request struct {
 func (r *request) key() uint64 { return uint64(r.s.id)<<40 | r.seq }
 
 // openNext starts the next request of a closed loop's client.
-func (r *request) openNext() { r.open(r.s.c.drawRequest(r.gen, r.prog, r.s.c.arrived())) }
+func (r *request) openNext() {
+	c := r.s.c
+	now := c.arrived()
+	r.seq = max(r.seq, uint64(c.phaseAt(now))<<phaseSeqBits)
+	r.open(c.drawRequest(r.gen, r.prog, now))
+}
 
 // open starts a request, whose latency is measured from its arrival.
 func (r *request) open(next drawnRequest) {

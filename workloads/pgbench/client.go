@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/internal/base/input"
+	"interleave/internal/engine/phases"
 	"interleave/internal/sql/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -37,7 +38,9 @@ func (s *state) copy(from *state) {
 // Generator implements txnproto.Workload.
 func (w *Workload) Generator(seed rng.Seed, name string, client txnproto.ClientID) txnproto.Generator {
 	w.seed = seed
-	delete(w.sharing, client)
+	if !phases.Continues(name) {
+		delete(w.sharing, client)
+	}
 	return w.FuncWorkload.Generator(seed, name, client)
 }
 

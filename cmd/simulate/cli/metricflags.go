@@ -168,6 +168,7 @@ func allowedExpression(err error) string {
 type metricScope struct {
 	classes  func() []string // This is a function because workloads can be slow to build.
 	zones    func() []string // the zones with clients; none if every network has one zone
+	phases   []string        // the measured phases of the first run that has any
 	faults   bool            // Some run has a fault plan.
 	baseline bool            // Some run has no fault plan.
 	deadline bool            // Some run has a deadline.
@@ -177,7 +178,12 @@ type metricScope struct {
 }
 
 func scopeOfRuns(runs []spec.Run) metricScope {
+	var phases []string
+	for i := 0; i < len(runs) && phases == nil; i++ {
+		phases = runs[i].MeasuredPhases()
+	}
 	return metricScope{
+		phases: phases,
 		zones: func() (all []string) {
 			for i := range runs {
 				all = append(all, runs[i].ReportedZones()...)
@@ -210,7 +216,16 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 
 func scopeOfResults(results []*reports.Result) metricScope {
 	finished, _ := runresult.Finished(results)
+	var phases []string
+	for i := 0; i < len(results) && phases == nil; i++ {
+		for _, p := range results[i].Phases {
+			if p.ToNS > results[i].WarmupNS {
+				phases = append(phases, p.Name)
+			}
+		}
+	}
 	return metricScope{
+		phases: phases,
 		zones: func() (all []string) {
 			for _, r := range results {
 				for i := 0; r.Zones != nil && i < len(r.Zones.Clients); i++ {
@@ -256,6 +271,10 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 			return badf("%s: %s needs the latency histogram, which results before version 0.7 lack: want p50, p90, p99 or p99.9, or repeat the runs", flag, m)
 		case s.measured && isSimulatedOnly(m):
 			return badf("%s: %s is not measured on a real cluster: want a metric that clients observe, such as throughput, abort_ratio or p99", flag, m)
+		case m.OfPhase():
+			if err := m.CheckPhases(s.phases); err != nil {
+				return badf("%s: %w", flag, err)
+			}
 		case m.NeedsZones():
 			if err := m.CheckZones(s.zones()); err != nil {
 				return badf("%s: %w", flag, err)

@@ -39,6 +39,8 @@ type Config struct {
 	ZoneOf      []uint8
 	// Locality, if set, divides the requests into local, foreign and multi-home ones. It needs ClientZones.
 	Locality Classifier
+	// Phases, if set, are reported separately. They need a call of Collector.StartPhases.
+	Phases []Phase
 	// Trace, if set, receives a line for each record of the digest. The line is valid only during the
 	// call.
 	Trace func(line []byte)
@@ -89,6 +91,7 @@ type Collector struct {
 	groups  []classStats // by group of clients
 	zones   []classStats // by client zone
 	homes   localities
+	phases  phases
 	clients []clientStats
 	aborted ByRequest[abortedRequest]
 	keys    *hotKeys
@@ -159,6 +162,11 @@ func newClassStats() classStats {
 	return classStats{latency: newHistogram(maxLatency), attempts: newHistogram(maxAttempts)}
 }
 
+// newSparseClassStats is newClassStats for one of many groups, which may have few requests.
+func newSparseClassStats() classStats {
+	return classStats{latency: histogram{bound: maxLatency}, attempts: histogram{bound: maxAttempts}}
+}
+
 // New returns a collector whose measurement window starts at time 0.
 func New(cfg Config) *Collector {
 	if len(cfg.Classes) == 0 {
@@ -169,6 +177,7 @@ func New(cfg Config) *Collector {
 	}
 	c := &Collector{cfg: cfg, keys: newHotKeys(hotKeysTracked), homes: newLocalities(&cfg), lastAttempt: newHistogram(maxLatency)}
 	c.digest.init(cfg.Trace)
+	c.phases = newPhases(cfg.Phases)
 	c.classes = make([]classStats, len(cfg.Classes))
 	for i := range c.classes {
 		c.classes[i] = newClassStats()
@@ -203,6 +212,7 @@ func (c *Collector) ResetWindow(now event.Time) {
 	}
 	c.lastAttempt.reset()
 	c.homes.reset()
+	c.phases.openWindow(now)
 	c.keys.reset()
 	c.batches.init(now)
 	c.flow.restart(now)
@@ -222,6 +232,7 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 		z.attemptEnded(a)
 	}
 	c.homes.attemptEnded(a)
+	c.phases.attemptEnded(a)
 	aborted := a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason
 	if aborted {
 		c.abortStreak.Add(a.Reason, 1)
@@ -249,6 +260,7 @@ func (c *Collector) RequestArrived(now event.Time) {
 	if c.cfg.Overtaking {
 		c.order.arrive(now)
 	}
+	c.phases.arrived(now, false)
 	if c.cfg.OpenLoop {
 		c.flow.add(now, flowStep{arrivals: 1, growth: 1})
 	}
@@ -257,6 +269,7 @@ func (c *Collector) RequestArrived(now event.Time) {
 // RequestRejected is called in place of RequestArrived for an arrival beyond the admission limit.
 func (c *Collector) RequestRejected(now event.Time) {
 	c.TurnedAway()
+	c.phases.arrived(now, true)
 	c.flow.add(now, flowStep{arrivals: 1})
 	if c.cfg.Deadlines != nil {
 		c.batches.at(now).rejected++
@@ -283,11 +296,12 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	delay := c.judgeEnded(request, r.Ending == client.EndGivenUp)
 	locality, overdue := c.homes.requestEnded(r), c.overdue(r.Class, latency)
 	c.countStarvation(request, delay, locality)
-	for _, s := range [...]*classStats{&c.classes[r.Class], c.groupOf(r.Client), c.zoneOf(r.Client), locality} {
+	for _, s := range [...]*classStats{&c.classes[r.Class], c.groupOf(r.Client), c.zoneOf(r.Client), locality, c.phases.of(r.Arrival)} {
 		if s != nil {
 			s.requestEnded(r, overdue)
 		}
 	}
+	c.phases.requestEnded(r, overdue)
 	if r.Client >= 0 { // Otherwise it was abandoned in the queue for a client.
 		c.aborted.End(r.Client, r.Request).aborts.Reset()
 	}

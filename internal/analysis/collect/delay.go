@@ -50,9 +50,12 @@ func (c *Collector) judgeEnded(s *slowRequest, givenUp bool) delay {
 	// Without its deadline, the request might have gone on to starve, unless it is known to have waited for its turn.
 	if abandoned && (d == inTime || d == late && !c.queueMoves(s)) {
 		c.classes[s.class].cutOff++
+		if phase := c.phases.of(s.arrival); phase != nil {
+			phase.cutOff++
+		}
 	}
 	if c.cfg.Overtaking {
-		c.order.end(s.arrival, s.arrival.Add(s.age), !givenUp, c.uncontended(s.class))
+		c.order.end(s.arrival, s.arrival.Add(s.age), !givenUp, c.uncontended(s))
 	}
 	return d
 }
@@ -106,7 +109,7 @@ func isConflict(reason txnproto.AbortReason) bool {
 
 // waitOf describes a late request for the order of completions.
 func (c *Collector) waitOf(s *slowRequest) wait {
-	w := wait{arrival: s.arrival, age: s.age, uncontended: c.uncontended(s.class)}
+	w := wait{arrival: s.arrival, age: s.age, uncontended: c.uncontended(s)}
 	for _, aborts := range c.abortsOf(s) {
 		if isConflict(aborts.Reason) {
 			w.conflicts += aborts.N
@@ -125,7 +128,7 @@ func (c *Collector) abortsOf(s *slowRequest) tally.Aborts {
 
 // withinRareDelay reports whether a rare delay alone can make a request as slow as s; see result.Threshold.
 func (c *Collector) withinRareDelay(s *slowRequest) bool {
-	return c.cfg.Thresholds != nil && int64(s.age) < c.cfg.Thresholds[s.class].RareDelayNS
+	return c.cfg.Thresholds != nil && int64(s.age) < c.thresholdOf(s).RareDelayNS
 }
 
 // mostlyConflicts reports whether conflicts took most of a request's time. Without any aborts, a wait is no evidence of
@@ -138,14 +141,14 @@ func (c *Collector) overThreshold(s *slowRequest) bool {
 	if c.cfg.Thresholds == nil || c.withinRareDelay(s) && !c.mostlyConflicts(s) {
 		return false
 	}
-	after := time.Duration(c.cfg.Thresholds[s.class].AfterNS)
+	after := time.Duration(c.thresholdOf(s).AfterNS)
 	return after > 0 && s.age > after
 }
 
-// uncontended returns the uncontended latency of a class. One that was too rare to be measured gets that of the slowest
+// uncontended returns the uncontended latency of a request's class. One that was too rare to be measured gets that of the slowest
 // class, as it gets its threshold.
-func (c *Collector) uncontended(class txnproto.ClassID) time.Duration {
-	ns := c.cfg.Thresholds[class].UncontendedNS
+func (c *Collector) uncontended(s *slowRequest) time.Duration {
+	ns := c.thresholdOf(s).UncontendedNS
 	if ns == 0 {
 		for _, t := range c.cfg.Thresholds {
 			ns = max(ns, t.UncontendedNS)

@@ -75,7 +75,7 @@ func (c *Collector) summarize(all *classStats, now event.Time, open []Open) (*re
 			Class: c.groups[i].result(names.ClockRange(k.From, k.To)),
 		})
 	}
-	r.Zones = c.zoneResults()
+	r.Zones, r.Phases = c.zoneResults(), c.phaseResults(now)
 	c.starvation(r)
 	c.deadlines(r)
 	r.Failed = new(result.FailedMetric.Value(r, metric.All))
@@ -146,7 +146,7 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 	for i := range open {
 		o := &open[i]
 		age := now.Sub(o.Arrival)
-		for _, s := range [...]*classStats{&c.classes[o.Class], c.groupOf(o.Client), c.zoneOf(o.Client)} {
+		for _, s := range [...]*classStats{&c.classes[o.Class], c.groupOf(o.Client), c.zoneOf(o.Client), c.phases.of(o.Arrival)} {
 			if s == nil {
 				continue
 			}
@@ -229,13 +229,17 @@ func (c *Collector) zoneResults() *result.Zones {
 
 func (c *Collector) groupResults(groups []classStats, names []string) (all []result.Class) {
 	for i := range groups {
-		k := c.resultWithHistograms(&groups[i], names[i])
-		if c.cfg.Thresholds != nil {
-			k.Starvation = c.withCause(groups[i].starvation)
-		}
-		all = append(all, k)
+		all = append(all, c.groupResult(&groups[i], names[i]))
 	}
 	return all
+}
+
+func (c *Collector) groupResult(s *classStats, name string) result.Class {
+	k := c.resultWithHistograms(s, name)
+	if c.cfg.Thresholds != nil {
+		k.Starvation = c.withCause(s.starvation)
+	}
+	return k
 }
 
 // defineReasons stores in r the help text of each registered reason among aborts.

@@ -66,18 +66,21 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 	}
 	if d == undecided {
 		c.classes[s.class].undecided = true
+		if phase := c.phases.of(s.arrival); phase != nil {
+			phase.undecided = true
+		}
 	}
 	if d == starved {
 		blocking := min(s.blocked, s.age)
 		restarts := min(s.restarting, s.age-blocking) // a backoff is counted in full when it begins
-		if c.cfg.Thresholds != nil && s.attempts > 1 && int64(blocking)/int64(s.attempts) < shortWait*c.cfg.Thresholds[s.class].UncontendedNS {
+		if c.cfg.Thresholds != nil && s.attempts > 1 && int64(blocking)/int64(s.attempts) < shortWait*c.thresholdOf(s).UncontendedNS {
 			blocking, restarts = 0, restarts+blocking
 		}
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
 		one.Unfinished, one.SlowestNS = one.LateUnfinished, int64(s.age)
 		c.slowest.offer(*s)
 	}
-	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client), locality} {
+	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client), locality, c.phases.of(s.arrival)} {
 		if group == nil {
 			continue
 		}
@@ -87,6 +90,9 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 		}
 	}
 }
+
+// censored returns result.Starvation.Censored.
+func (s *classStats) censored() bool { return s.undecided && s.starved == 0 || s.cutOff > s.starved }
 
 // fallbackAges returns, for each class, the age above which an unfinished request counts as starved if the
 // collector has no thresholds: ten times the median latency. An age of 0 means no limit.
@@ -124,8 +130,7 @@ func (c *Collector) starvation(r *result.Result) {
 	for i, t := range c.cfg.Thresholds {
 		r.Classes[i].Starvation = c.withCause(c.classes[i].starvation)
 		r.Classes[i].Starvation.Threshold = &t
-		k := &c.classes[i]
-		r.Classes[i].Starvation.Censored = k.undecided && k.starved == 0 || k.cutOff > k.starved
+		r.Classes[i].Starvation.Censored = c.classes[i].censored()
 	}
 	if len(r.Classes) == 1 {
 		r.Starvation.Threshold = r.Classes[0].Starvation.Threshold

@@ -2,7 +2,7 @@
 // (result.KnownMetrics). This is the one syntax of --metric, --require, --until, tuning objectives
 // and constraints, and exercise goals.
 //
-//	metric      = [CLASS "."] NAME ["/commit"]        p99, long.starved, zone:tokyo.p99, fsyncs/commit
+//	metric      = [CLASS "."] NAME ["/commit"]        p99, long.starved, zone:tokyo.p99, phase:sale.p99, fsyncs/commit
 //	comparison  = metric ("<" | "<=" | ">" | ">=" | "=") value
 //	conjunction = comparison {("," | "and" | "&&") comparison}
 //
@@ -87,6 +87,7 @@ const (
 	Missed          = "missed"      // only a run with deadlines has it
 	CommitShare     = "share"       // a class's share of the commits, which only runs with home regions report
 	ZonePrefix      = "zone:"       // "zone:tokyo" is the class of the requests from clients in zone tokyo
+	PhasePrefix     = "phase:"      // "phase:sale" is the class of the requests that arrived in phase sale
 )
 
 // Named returns a metric of class All whose short name and label derive from its name in CSV.
@@ -152,6 +153,9 @@ func (m Metric) Title() string {
 	if m.Class == All {
 		return m.Label
 	}
+	if name, ok := strings.CutPrefix(m.Class, PhasePrefix); ok {
+		return m.Label + " in phase " + input.Printable(name)
+	}
 	return m.Label + " of " + input.Printable(m.Class)
 }
 
@@ -183,6 +187,23 @@ func (m Metric) CheckZones(clientZones []string) error {
 	default:
 		return nil
 	}
+}
+
+// OfPhase reports whether the metric is that of one phase.
+func (m Metric) OfPhase() bool { return strings.HasPrefix(m.Class, PhasePrefix) }
+
+// CheckPhases replaces CheckClass for a metric of a phase. phases names those that are measured.
+func (m Metric) CheckPhases(phases []string) error {
+	const mostListed = 12
+	switch name := strings.TrimPrefix(m.Class, PhasePrefix); {
+	case len(phases) == 0:
+		return message.Errorf("%s is measured only in a run with phases: want %v", m, message.Setting("phases"))
+	case slices.Contains(phases, name):
+		return nil
+	case len(phases) > mostListed:
+		phases = append(phases[:mostListed:mostListed], "…")
+	}
+	return fmt.Errorf("the phase of %q is unknown, or within the warm-up: want one of %s", m.String(), input.Printable(strings.Join(phases, ", ")))
 }
 
 // OfDeadlines reports whether the metric judges requests by their deadlines.

@@ -47,6 +47,13 @@ type Param struct {
 	UnlimitedAtZero bool
 
 	selectsGranting bool // see Granting
+	orDuration      bool // see OrDuration
+}
+
+// OrDuration returns a Float that also accepts a positive duration, to which its bounds do not apply.
+func OrDuration(d Param) Param {
+	d.orDuration = true
+	return d
 }
 
 // Kind is the type of a parameter's value.
@@ -103,6 +110,9 @@ func (d Param) Allowed() string {
 		suffix = " in " + bounds.String()
 	case bounded:
 		suffix = " from " + formatBound(bounds.Min) + " to " + formatBound(bounds.Max)
+	}
+	if d.orDuration {
+		suffix += ", or a duration such as 100ms"
 	}
 	switch d.Kind {
 	case Int, Unsigned:

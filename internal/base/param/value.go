@@ -26,6 +26,9 @@ func Parse(d Param, text string) (Value, error) {
 	var v Value
 	var magnitude float64
 	var err error
+	if t, ok := d.asDuration(text); ok {
+		return Value{Duration: t}, nil
+	}
 	switch d.Kind {
 	case Int:
 		v.Int, err = strconv.ParseInt(text, 10, 64)
@@ -63,6 +66,15 @@ func Parse(d Param, text string) (Value, error) {
 		return v, fmt.Errorf("%s: want %s", text, d.Allowed())
 	}
 	return v, nil
+}
+
+// asDuration returns the value of a Float that is given as a duration; see OrDuration.
+func (d Param) asDuration(text string) (time.Duration, bool) {
+	if !d.orDuration {
+		return 0, false
+	}
+	t, err := time.ParseDuration(input.Duration(text))
+	return t, err == nil && t > 0 && Check(Param{Kind: Float}, input.Number(text)) != nil
 }
 
 // Check validates text as a value of d. It returns the same error as Parse.
@@ -111,6 +123,9 @@ func (d Param) Canonical(text string) string {
 		return text
 	}
 	v, _ := Parse(d, text) // Accept has validated it
+	if d.orDuration && v.Duration > 0 {
+		return v.Format(Duration)
+	}
 	return v.Format(d.Kind)
 }
 

@@ -25,6 +25,7 @@ var (
 	SkewedClocks    = &Requirement{"clock-skew", "a clock-skew above 0s", nil}
 
 	NoSQLSession = &Requirement{"workload", "a workload other than sql", nil}
+	MovingHotSet = &Requirement{"distribution", "distribution moving-hotspot", with("distribution", "moving-hotspot")}
 
 	AtPeak       = &Requirement{"clients", "clients peak", with("clients", "peak")}
 	ManyClients  = &Requirement{"clients", "more than " + defaultClients + " clients", nil}

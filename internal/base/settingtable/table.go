@@ -101,6 +101,11 @@ var Rows = []Row{
 		Name: "admission-order", Default: "fifo", OmitDefault: true, Label: "Admission order", AxisTitle: "Admission order",
 		Values: labels{"fifo": "Oldest first", "lifo": "Newest first", "priority": "By priority"},
 	},
+	{Name: "phases", Label: "Phases"},
+	{
+		Name: "hot-set", Default: "shared", OmitDefault: true, Requires: all(MovingHotSet), Label: "Moving hot set",
+		Values: labels{"shared": "One for all clients", "per-client": "One for each client"},
+	},
 
 	{
 		Name: "retry", Default: "exponential", Label: "Retry policy", AxisTitle: "Retry policy",

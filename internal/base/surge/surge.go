@@ -19,24 +19,6 @@ type Surge struct {
 // A Schedule has the surges of a run, in any order. The factors of overlapping surges multiply.
 type Schedule []Surge
 
-// Stretch returns the time from elapsed until the next arrival, given the gap that was drawn at the base rate. A surge
-// speeds up the clock that measures the gap, so exponential gaps give an exact inhomogeneous Poisson process.
-func (s Schedule) Stretch(elapsed, gap time.Duration) time.Duration {
-	if len(s) == 0 {
-		return gap
-	}
-	now, left := elapsed, float64(gap)
-	for {
-		factor, until := s.at(now)
-		available := float64(factor * float64(until-now))
-		if left <= available || until == Forever {
-			return now - elapsed + time.Duration(left/factor)
-		}
-		left -= available
-		now = until
-	}
-}
-
 // Peak returns the largest factor that is ever in effect.
 func (s Schedule) Peak() float64 {
 	peak := 1.0

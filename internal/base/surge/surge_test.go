@@ -17,7 +17,7 @@ func TestSchedule(t *testing.T) {
 		{5 * s, s, s},
 		{9 * s, 9 * s, 3 * s},
 	} {
-		if got := schedule.Stretch(c.elapsed, c.gap); got != c.want {
+		if got := schedule.Steps().Stretch(c.elapsed, c.gap); got != c.want {
 			t.Errorf("a gap of %v at %v takes %v, want %v", c.gap, c.elapsed, got, c.want)
 		}
 	}

@@ -35,6 +35,7 @@ type Estimate struct {
 
 // Of estimates a valid run.
 func Of(r *spec.Run) Estimate {
+	r = new(r.AtStart())
 	var parts []Estimate
 	var total memlimit.Bytes
 	add := func(bytes int64, format string, values ...any) {

@@ -46,7 +46,7 @@ var (
 		shards replicas machines replication commit placement leaders followers client-zones network fsync log-batch
 		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
 		starvation-after starvation-rule starvation-attempts history rate max-open mpl mpl-keep deadline fault
-		admission-order backoff-factor attempt-timeout`)
+		admission-order backoff-factor attempt-timeout hot-set`)
 	// modelCosts describe hardware, of which the cluster has its own.
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth
 		shared-cpus cpu-log log-syncs disk-sync`)
@@ -66,6 +66,7 @@ var reasons = []struct{ settings, why string }{
 	{"logic write-path read-path", "the clients send each operation to its leader"},
 	{"leader-sync log-writes", "the log is that of hashicorp/raft"},
 	{"page-io", "the rows are in memory"},
+	{"phases", "a measurement is interleaved in slices, which need a steady workload"},
 	{"precision", "a real run has a fixed length"},
 	{"data-dir", "only a command line may choose where a node writes"},
 }

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/backlog"
 	"interleave/internal/analysis/collect"
 	"interleave/internal/base/freelist"
+	"interleave/internal/base/surge"
 	"interleave/internal/engine/policies"
 	"interleave/internal/realcluster/machine"
 	"interleave/reports/result"
@@ -25,8 +26,9 @@ import (
 // to the latency instead of omitting load. All methods need the mutex of the loop.
 type arrivals struct {
 	queueClock
-	gaps *rng.Stream
-	next event.Time
+	gaps   *rng.Stream
+	surges surge.Steps
+	next   event.Time
 
 	generator txnproto.Generator
 	finished  []txnproto.Program // for the generator to recycle
@@ -49,7 +51,7 @@ type arrival struct {
 }
 
 func newArrivals(l *Loop) *arrivals {
-	a := &arrivals{gaps: l.seed.Stream("arrivals/times"), generator: l.workload.Generator(l.seed, "arrivals", 0), backlog: backlog.New(0)}
+	a := &arrivals{gaps: l.seed.Stream("arrivals/times"), surges: l.Surges.Steps(), generator: l.workload.Generator(l.seed, "arrivals", 0), backlog: backlog.New(0)}
 	a.queueClock = queueClock{l, a.fill}
 	a.queue, a.drawn = l.policies.NewQueue("arrivals/0", a), map[*policies.Entry]*arrival{}
 	a.idle = slices.Clone(l.Clients)
@@ -60,7 +62,7 @@ func newArrivals(l *Loop) *arrivals {
 
 func (a *arrivals) scheduleNext() {
 	gap := rng.Exponential(time.Duration(float64(time.Second) / a.loop.Rate))
-	a.next = a.next.Add(a.loop.Surges.Stretch(a.next.Sub(0), gap.Draw(a.gaps)))
+	a.next = a.next.Add(a.surges.Stretch(a.next.Sub(0), gap.Draw(a.gaps)))
 }
 
 // run handles the arrivals until the run is over.
@@ -95,7 +97,7 @@ func (a *arrivals) Undrawn() int { return len(a.undrawn) }
 func (a *arrivals) Draw() {
 	l, r := a.loop, a.undrawn[0]
 	a.undrawn, a.drawn[&r.place] = a.undrawn[1:], r
-	program := a.generator.Next(freelist.Pop(&a.finished))
+	program := l.draw(a.generator, freelist.Pop(&a.finished), r.Arrival)
 	r.Class = program.Class()
 	r.place = policies.Entry{Request: l.describe(&r.RequestRecord, program, 1, r.Arrival), Program: program}
 	a.queue.Push(&r.place)

@@ -96,8 +96,9 @@ func (c *Client) run(d Driver) (err error) {
 
 // Issue opens the next request of a closed loop. A probe calls it to time single requests without Loop.Measure.
 func (c *Client) Issue() {
-	program := c.generator.Next(c.Program)
-	r := c.loop.newArrival(c.loop.now())
+	now := c.loop.now()
+	program := c.loop.draw(c.generator, c.Program, now)
+	r := c.loop.newArrival(now)
 	r.place.Program, r.Class = program, program.Class()
 	c.open(r)
 }

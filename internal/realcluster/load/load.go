@@ -34,6 +34,7 @@ type Config struct {
 	Think       rng.Dist
 	StartSpread time.Duration
 	Pipeline    bool
+	OwnHotSets  bool                 // see clienthook.Changes
 	Priorities  txnproto.Prioritized // may be nil
 	GCInterval  time.Duration
 

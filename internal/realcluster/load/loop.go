@@ -176,6 +176,17 @@ func (l *Loop) advance() event.Time {
 	return now
 }
 
+// draw returns the program of a request that has arrived at the given time. The only generator of an open loop counts the
+// requests itself.
+func (l *Loop) draw(g txnproto.Generator, recycled txnproto.Program, arrival event.Time) txnproto.Program {
+	if moving, ok := g.(clienthook.ProgressSetter); ok {
+		moving.SetProgress(clienthook.Progress{
+			Elapsed: arrival.Sub(0), Rounds: uint64(l.requests) / uint64(len(l.Clients)), HasRounds: l.Rate == 0 && !l.OwnHotSets,
+		})
+	}
+	return g.Next(recycled)
+}
+
 // newArrival records the arrival of a request.
 func (l *Loop) newArrival(at event.Time) *arrival {
 	l.requests++

@@ -1,0 +1,308 @@
+package spec
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/internal/base/message"
+	"interleave/internal/base/param"
+	"interleave/internal/base/settingtable"
+	"interleave/internal/base/units"
+	"interleave/internal/engine/phases"
+	"interleave/txnproto"
+	"interleave/workloads"
+)
+
+// Phase is a period of a run. It is part of the simulator's implementation.
+type Phase struct {
+	Name     string
+	From, To time.Duration // since the clients started
+	Settings []Change      // as given
+	Run      Run           // with those settings and no phases; it lacks the weights
+	Weights  []phases.Weight
+}
+
+// Describe returns the settings of the phase as text.
+func (p *Phase) Describe() string { return formatPhaseSettings(p.Settings) }
+
+// HasPhases reports whether the setting phases is set.
+func (r *Run) HasPhases() bool { return r.phases.list != nil }
+
+// ChangesOverTime reports whether the run has several phases, and is thus not meant to reach a steady state.
+func (r *Run) ChangesOverTime() bool { return len(r.phases.list) > 1 }
+
+// Phases returns the phases of the run, or nil. It is part of the simulator's implementation.
+func (r *Run) Phases() []Phase {
+	var all []Phase
+	var from time.Duration
+	for _, p := range r.phases.list {
+		resolved := Phase{Name: p.name, From: from, To: from + p.duration, Settings: p.settings, Run: r.Clone()}
+		resolved.apply(&p)
+		all, from = append(all, resolved), resolved.To
+	}
+	return all
+}
+
+func (p *Phase) apply(given *phase) {
+	r := &p.Run
+	r.phases = phaseList{}
+	if r.WorkloadParam == nil {
+		r.WorkloadParam = map[string]string{}
+	}
+	// A core mix and fractions exclude each other, so either replaces the other.
+	for _, share := range settingtable.OperationShares {
+		if given.get(share) != "" && workloads.CoreDistribution(r.WorkloadParam["mix"]) != "" {
+			delete(r.WorkloadParam, "mix")
+		}
+		if workloads.CoreDistribution(given.get("mix")) != "" {
+			delete(r.WorkloadParam, share)
+		}
+	}
+	for _, c := range given.settings {
+		class, isWeight := strings.CutPrefix(c.Setting, weightPrefix)
+		switch {
+		case isWeight:
+			weight, _ := strconv.ParseFloat(c.Value, 64) // The parser has validated all values.
+			p.Weights = append(p.Weights, phases.Weight{Class: class, Value: weight})
+		case slices.Contains(loadOfPhase, c.Setting):
+			f, _ := fieldNamed(c.Setting)
+			_ = f.set(r, c.Value)
+		default:
+			r.WorkloadParam[c.Setting] = c.Value
+		}
+	}
+}
+
+// AtStart returns the run as it is assembled: with the settings of its first phase, and with the clients of the phase that has
+// the most. It is part of the simulator's implementation.
+func (r *Run) AtStart() Run {
+	if !r.HasPhases() {
+		return *r
+	}
+	first := Phase{Run: r.Clone()}
+	first.apply(&r.phases.list[0])
+	for _, p := range r.phases.list {
+		clients, _ := strconv.Atoi(p.get("clients"))
+		first.Run.Clients = max(first.Run.Clients, cmp.Or(clients, r.Clients))
+	}
+	return first.Run
+}
+
+// NewWorkloads creates the workloads of all phases. It is part of the simulator's implementation.
+func (r *Run) NewWorkloads() (*phases.Set, error) {
+	start := r.AtStart()
+	start.WorkloadParam = r.WorkloadParam
+	own, err := start.newWorkload()
+	if err != nil || !r.HasPhases() {
+		return phases.Steady(own), err
+	}
+	set, instances := &phases.Set{}, map[string]int{}
+	for i, p := range r.Phases() {
+		given, key := &r.phases.list[i], fmt.Sprint(p.Run.WorkloadParam) // fmt sorts the keys
+		if _, known := instances[key]; !known {
+			instances[key] = len(set.Instances)
+			w := own
+			if !maps.Equal(p.Run.WorkloadParam, r.WorkloadParam) {
+				p.Run.Clients = start.Clients
+				if w, err = p.Run.newWorkload(); err != nil {
+					return nil, given.errorf("%v", message.Of(err))
+				}
+				err = phases.CheckData(own, w)
+			}
+			if err = cmp.Or(err, set.AddInstance(w)); err != nil {
+				return nil, given.errorf("%s cannot be set, because %v: want settings that change only the requests", formatPhaseSettings(given.workloadSettings()), err)
+			}
+		}
+		if err := set.AddPhase(instances[key], p.Weights); err != nil {
+			return nil, given.errorf("%v", err)
+		}
+	}
+	set.Join()
+	return set, nil
+}
+
+// workloadSettings returns the settings of p that are parameters of the workload.
+func (p *phase) workloadSettings() []Change {
+	return slices.DeleteFunc(slices.Clone(p.settings), func(c Change) bool {
+		return slices.Contains(loadOfPhase, c.Setting) || strings.HasPrefix(c.Setting, weightPrefix)
+	})
+}
+
+// all reports whether there are phases, and each of them gives a setting.
+func (l *phaseList) all(setting string) bool {
+	return l.list != nil && !slices.ContainsFunc(l.list, func(p phase) bool { return p.get(setting) == "" })
+}
+
+func (l *phaseList) duration() (sum time.Duration) {
+	for _, p := range l.list {
+		sum += p.duration
+	}
+	return sum
+}
+
+// phaseDefault returns the default that the phases of a partially built run imply for a setting, or "".
+func (r *Run) phaseDefault(setting string) string {
+	l := &r.phases
+	switch {
+	case l.list == nil:
+	case setting == "duration":
+		return units.Duration(l.duration())
+	case setting == "warmup" && r.ChangesOverTime(): // It leaves most of the first phase to be measured.
+		return units.Duration(min(max(baseWarmup, scaledWarmup(r.Clients, r.Rate, 0)), l.list[0].duration/4))
+	case setting == "clients" && l.all(setting):
+		return strconv.Itoa(r.AtStart().Clients)
+	case (setting == "rate" || setting == "distribution") && l.all(setting):
+		return l.list[0].get(setting)
+	case setting == "distribution" && slices.ContainsFunc(l.list, func(p phase) bool { return p.get("theta") != "" && p.get(setting) == "" }):
+		return "zipfian"
+	}
+	return ""
+}
+
+// checkPhaseLength rejects another length for a run with phases.
+func (a assignments) checkPhaseLength() error {
+	if !a.has(phasesName) {
+		return nil
+	}
+	var r Run
+	f, _ := fieldNamed(phasesName)
+	_ = f.set(&r, a.get(phasesName)) // The parser has validated it.
+	for _, name := range []string{"duration", "requests", "precision", "per-client"} {
+		if v := a.get(name); a.has(name) && v != "0" && v != r.phaseDefault(name) {
+			return conflictf([]string{name, phasesName}, "%s cannot be given with %v, which make the run last %s: leave it out",
+				a.brief(name), message.Setting(phasesName), r.phaseDefault("duration"))
+		}
+	}
+	return nil
+}
+
+// checkPhases rejects the changes that a run cannot make. checkWorkload covers those of the workload's data.
+func (v *validator) checkPhases() error {
+	r := v.run
+	switch info := workloadInfo(r.Workload); {
+	case !r.HasPhases():
+		return nil
+	case r.Peak:
+		return conflictf([]string{"clients", phasesName}, "peak cannot be used with phases, under which throughput is not steady: want a number")
+	case info.Clients > 0 || info.Requests > 0 || r.PerClient > 0:
+		return inapplicablef(phasesName, "workload", "workload %s has a fixed set of requests, which no phase can change: want another workload", r.Workload)
+	}
+	for i, p := range r.Phases() {
+		given := &r.phases.list[i]
+		err := cmp.Or(checkPhaseLoad(r, &p), checkPhaseParams(r, &p.Run, given.workloadSettings()))
+		if err != nil {
+			return conflictOf([]string{phasesName}, given.errorf("%w", err))
+		}
+	}
+	start := r.AtStart()
+	whole := validator{run: &start, protocol: v.protocol}
+	return whole.checkClockRange()
+}
+
+func checkPhaseLoad(r *Run, p *Phase) error {
+	gives := func(setting string) bool {
+		return slices.ContainsFunc(p.Settings, func(c Change) bool { return c.Setting == setting })
+	}
+	in, open := &p.Run, r.Rate > 0
+	switch {
+	case in.Peak:
+		return errors.New("clients is peak: want a number")
+	case gives("rate") && !open && in.Rate > 0:
+		return message.Errorf("rate would turn a closed loop into an open one: want %v for the other phases", message.Setting("rate"))
+	case open && in.Rate < minRate:
+		return fmt.Errorf("rate is %v, but an open loop cannot become a closed one: want at least %v", in.Rate, minRate)
+	case open && gives("think"), open && gives("clients") && in.Clients != r.Clients:
+		return errors.New("the arrivals of an open loop do not depend on clients or think: want rate")
+	case in.Clients != r.Clients && r.RetryBuffer > 1:
+		return message.Errorf("clients cannot change with %v, which may hold the requests of a client that stops: want the run's %d", message.Setting("retry-buffer"), r.Clients)
+	case r.DedicatedClients && !open && (in.Clients != r.Clients || p.Weights != nil || gives("classes") || gives("transactions") || gives("audit")):
+		return message.Errorf("the clients and the weights cannot change with %v, which divides the clients once: want one of the two", message.Setting(dedicatedName))
+	case !slices.Equal(in.ReportedLocalities(), r.ReportedLocalities()):
+		return errors.New("it would give the rows home regions: want multi-home or foreign-home for the whole run too")
+	default:
+		return nil
+	}
+}
+
+// checkPhaseParams checks the parameters that a phase gives. in is the run in that phase.
+func checkPhaseParams(r, in *Run, given []Change) error {
+	declared := workloadParams(r.Workload)
+	for _, c := range given {
+		switch {
+		case isSQL(r.Workload):
+			return fmt.Errorf("%s cannot change, because the SQL is loaded once: want weight.SCRIPT, %s", c.Setting, strings.Join(loadOfPhase, ", "))
+		case !hasParam(declared, c.Setting):
+			return fmt.Errorf("workload %s has no parameter %s: want one of %s", r.Workload, c.Setting, paramNames(declared))
+		case !in.workload().uses(c.Setting):
+			return message.Errorf("%s has no effect with %v: want one of %s",
+				c.Setting, message.Name("distribution", in.Get("distribution")), strings.Join(distributionsWith[c.Setting], ", "))
+		}
+	}
+	return nil
+}
+
+// checkPhaseInserts rejects a workload of another module whose new rows would have the same keys in each phase.
+func checkPhaseInserts(r *Run) error {
+	set, err := r.NewWorkloads() // The check changes their state.
+	if err != nil {
+		return err
+	}
+	if err := set.CheckInserts(); err != nil {
+		return inapplicablef(phasesName, "workload", "workload %s cannot have phases: %v", r.Workload, err)
+	}
+	return nil
+}
+
+// phaseNotes returns a note on each setting that the phases make idle, and on each of their parameters that is.
+func (u usage) phaseNotes() (texts []string) {
+	if !u.given.has(phasesName) || len(u.runs) == 0 {
+		return nil
+	}
+	r := &u.runs[0]
+	for _, c := range r.phases.list[0].settings {
+		key := c.Setting
+		if !slices.Contains(loadOfPhase, key) {
+			key = workloadParamKeys([]string{key})[0]
+		}
+		if u.given[key].source >= fromSpecFile && u.given.has(key) && r.phases.all(c.Setting) && u.given.get(key) != c.Value {
+			texts = append(texts, u.given.describe(key)+" has no effect, because every phase sets it")
+		}
+	}
+	noted := map[string]bool{}
+	for _, p := range r.Phases() {
+		owner := paramOwnersOf(&p.Run)[0]
+		for _, c := range p.Settings {
+			d := param.Find(owner.declared, c.Setting)
+			if d == nil || noted[c.Setting] || !param.IsConditional(d) {
+				continue
+			}
+			if need := param.Unmet(d, owner.context()); need != nil {
+				noted[c.Setting] = true
+				texts = append(texts, fmt.Sprintf("phases: %s has no effect in phase %s; it needs %s", c.Setting, p.Name, need.Want))
+			}
+		}
+	}
+	return texts
+}
+
+// metInPhase reports whether a phase of r meets the conditions of a parameter. owner is its index in paramOwnersOf.
+func (r *Run) metInPhase(owner int, d *txnproto.Param) bool {
+	return slices.ContainsFunc(r.Phases(), func(p Phase) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
+}
+
+// MeasuredPhases names the phases that do not end within the warm-up. It is part of the simulator's implementation.
+func (r *Run) MeasuredPhases() (names []string) {
+	var end time.Duration
+	for _, p := range r.phases.list {
+		if end += p.duration; end > r.Warmup {
+			names = append(names, p.name)
+		}
+	}
+	return names
+}
