@@ -109,7 +109,10 @@ func (a axis) drawBelow(c *draw.Canvas, y, width float64) float64 {
 
 // drawTitleBeside writes the title of a vertical axis along it, in one or two lines.
 func (a axis) drawTitleBeside(c *draw.Canvas) {
-	const room, middle = 225, (top + plotBottom) / 2
+	room, middle := 225.0, (top+plotBottom)/2
+	if a.Start < plotBottom && a.End == top { // one of several plots in a stack
+		room, middle = a.Start-top+10, (top+a.Start)/2
+	}
 	if a.name == "" {
 		return
 	}

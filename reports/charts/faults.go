@@ -35,14 +35,14 @@ func timeOrigin(r *reports.Result) int64 {
 // shadeFaults adds the faults to a plot, and returns the new picture and its height. Each fault is a shaded band
 // behind the plot and a labelled bar below the plot. Labels inside the plot would collide with the lines and with
 // each other.
-func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []reports.Fault) (*draw.Canvas, float64) {
+func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []reports.Fault, top, bottom float64) (*draw.Canvas, float64) {
 	const mostLabels, rowHeight, barHeight = 12, 22.0, 4.0
 	c, right := &draw.Canvas{}, x.End+rightMargin
 	for i, f := range faults {
 		left := x.At(float64(f.FromNS))
 		width := max(x.At(float64(f.ToNS))-left, 1)
 		c.Begin("fault-band", f.Name+", "+reports.FormatTime(float64(f.FromNS))+" to "+reports.FormatTime(float64(f.ToNS)))
-		c.Box("fill pale", left, top, width, plotBottom-top)
+		c.Box("fill pale", left, top, width, bottom-top)
 		if i < mostLabels {
 			c.Box("fill", left, height+2, width, barHeight)
 		}

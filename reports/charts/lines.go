@@ -21,6 +21,9 @@ type linePlot struct {
 	left     float64      // the position of the y-axis; 0 means plotLeft
 	swept    *plot.XScale // it places the values that x cannot; nil unless x is a swept dimension
 	markers  markerSet
+	banded   bool      // the intervals of the points form a band around each line
+	dividers []float64 // the values of x that get a vertical line
+	hidesX   bool      // another plot below it has the labels of the x-axis
 }
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
@@ -68,12 +71,21 @@ func (p *linePlot) frame() *draw.Canvas {
 }
 
 func (p *linePlot) draw() (*draw.Canvas, float64) {
-	c := p.frame()
-	height := p.x.drawBelow(c, p.y.Start, cmp.Or(p.width, draw.Width))
-	// The page's script uses these attributes to read values from lines without markers.
-	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	p.lines = slices.DeleteFunc(p.lines, func(l line) bool { return len(l.points) == 0 })
 	slices.SortFunc(p.lines, func(a, b line) int { return byLayer(a.lineLook, b.lineLook) })
+	c, height := &draw.Canvas{}, p.y.Start
+	for i := 0; p.banded && i < len(p.lines); i++ { // A printed band is opaque, so it comes before the grid.
+		p.drawBand(c, &p.lines[i])
+	}
+	c.Add(p.frame())
+	for _, x := range p.dividers {
+		c.Line("axis d2", p.x.At(x), top, p.x.At(x), p.y.Start)
+	}
+	if !p.hidesX {
+		height = p.x.drawBelow(c, p.y.Start, cmp.Or(p.width, draw.Width))
+	}
+	// The page's script uses these attributes to read values from lines without markers.
+	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	if p.arrivals != nil {
 		c.Begin("", "arrivals")
 		c.Path(arrivalClass, p.path(p.arrivals))

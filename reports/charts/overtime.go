@@ -82,7 +82,11 @@ func (s *Set) ShowsRecovery() bool { return anyVariant(hasBacklog, s.faultedConf
 // OverTime draws time series of throughput and aborts over the measurement window. Both drop to zero while a shard
 // has no leader. It returns a group for each of up to four configurations. A group shows the runs of the eight
 // best protocols with the first seed. If the set ShowsRecovery, there are more groups, with all protocols and the worst seed.
+// If it ShowsPhases, the groups have the means over the seeds instead, and also the latency.
 func (s *Set) OverTime() []Group {
+	if s.ShowsPhases() {
+		return s.phaseGroups()
+	}
 	most, protocols, recovery := 4, 8, s.ShowsRecovery()
 	if recovery { // The worst protocols are those that collapse.
 		most, protocols = 12, len(s.Protocols)
@@ -181,7 +185,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 	c = s.showing(c, series.by, conf)
 	c.Canvas, c.Height = p.draw()
 	if faults != nil {
-		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults)
+		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults, top, plotBottom)
 	}
 	c.addHeading(c.Title)
 	return c

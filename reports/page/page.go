@@ -48,8 +48,8 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		Title: cmp.Or(about.Question, "Interleave: protocol comparison"), Answer: summary.Answer(overview.View, nil),
 		Failures: overview.Failures, Markers: map[string]template.HTML{},
 	}
-	needsLegend := overview.View.Axis.Setting != "" || overview.View.Faulted() || overview.View.HasPeak() // Bars have labels.
-	var unexplained []charts.Sample                                                                       // The table is the legend of the series that it has.
+	needsLegend := overview.View.Axis.Setting != "" || overview.View.Faulted() || r.ShowsPhases() || overview.View.HasPeak() // Bars have labels.
+	var unexplained []charts.Sample                                                                                          // The table is the legend of the series that it has.
 	for i, protocol := range r.Protocols {
 		p.Markers[protocol.Name] = marker(r.Sample(i))
 		if needsLegend && !p.Answer.Shows(protocol.Name) {

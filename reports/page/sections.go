@@ -41,8 +41,8 @@ func (r *report) takeOpening() template.HTML {
 		return ""
 	}
 	scene, ranking := &r.Overview.Scenes[r.focus], r.Overview.Ranking
-	if r.Overview.View.Faulted() && ranking.Default() {
-		// The course of a fault says more than the means do. That of the focus comes first.
+	if r.ShowsPhases() || r.Overview.View.Faulted() && ranking.Default() {
+		// The course of a fault or of phases says more than the means do. That of the focus comes first.
 		all := chartsOf(r.OverTime()...)
 		if r.ShowsRecovery() {
 			all = slices.DeleteFunc(all, func(c charts.Chart) bool { return c.Of == "aborts" })

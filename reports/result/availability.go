@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/settingtable"
 )
 
@@ -93,6 +94,9 @@ func (r *Result) SetAvailability(a *Availability) {
 	if r.Faulted() {
 		r.StoreOutcome()
 		r.Confidence.Withdraw()
+		for i := range r.Phases {
+			r.Phases[i].Throughput.Half = stats.NoInterval
+		}
 	}
 }
 

@@ -61,6 +61,7 @@ var fieldHelp = map[string]string{
 	"follower_reads":       "with --read-path follower: where reads were served, and how stale they were",
 	"region_loss":          "with --full-replication async: the most commits at risk in one region, and the longest time at risk",
 	"zones":                "on a network of several zones: metrics for the clients of each zone, and bytes between zones in total, per commit and by pair",
+	"phases":               "with --phases: the metrics and the time series of each phase",
 	"standard":             "metrics defined by the benchmark; for tpcc, new orders per minute and p90 response times",
 	"cycle_lengths":        "deadlocks by number of transactions in the cycle",
 	"hottest_keys":         "keys with the most lock waits and aborts",

@@ -16,7 +16,7 @@ var ofRecovery = map[Recovery]outcome.Outcome{
 
 // Outcome returns the verdict on the run's health. It is part of the simulator's implementation.
 func (r *Result) Outcome() outcome.Outcome {
-	o, all := r.steadiness()|ofRecovery[r.RecoveryVerdict()], r.whole()
+	o, all := r.steadiness()|ofRecovery[r.RecoveryVerdict()]|r.backlogSymptom(), r.whole()
 	if r.Verdict.Failed() {
 		o |= outcome.FailedCheck
 	}
@@ -51,12 +51,14 @@ func (r *Result) steadiness() outcome.Outcome {
 	switch {
 	case r.Verdict.NoProgress():
 		return outcome.NoProgress
-	case r.Faulted() && !r.Verdict.Failed(): // a fault causes trends and backlogs, so the recovery decides
+	case (r.Faulted() || r.backlogSymptom() != 0) && !r.Verdict.Failed(): // a fault or a phase causes trends and backlogs, so the recovery decides
 		return 0
 	case r.Unstable && r.onlyAges():
 		return outcome.TooShort
 	case r.Unstable && !r.Faulted():
 		return outcome.GrowingBacklog
+	case r.ChangesOverTime() && !r.Verdict.Failed(): // its trends are planned
+		return 0
 	case r.Unsteady != "":
 		return outcome.Trend
 	}
@@ -129,7 +131,7 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 		if r.failedOf(k) > tail {
 			return outcome.FailedRequests
 		}
-		if k.Name == metric.All || k.hasLateUnfinished() { // A class with priority can keep up while another does not.
+		if k.Name == metric.All || k.hasLateUnfinished() || r.endsUnfinished(k) { // A class with priority can keep up while another does not.
 			return (r.Outcome() & k.hiddenBy(m, tail)).Cause()
 		}
 	}

@@ -1,20 +1,24 @@
 package result
 
 import (
+	"math"
 	"slices"
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
+	"interleave/internal/analysis/stats"
 )
 
 // Phase has the metrics of one phase of a run. Its Class describes the requests that arrived in it, whenever they ended,
 // so that a backlog counts against the phase that caused it. The rates count what ended during the phase.
 type Phase struct {
 	Class
-	Settings string `json:"settings,omitempty"` // the settings of the phase, as in "theta=0.99,read=0.2"
-	FromNS   int64  `json:"from_ns"`            // when it began, counted from the start of the clients
-	ToNS     int64  `json:"to_ns"`              // when it was to end
-	WindowNS int64  `json:"window_ns"`          // the part of it that was measured; 0 if it lies within the warm-up, or was not reached
+	Settings map[string]string `json:"settings,omitempty"` // the settings that the phase gives, by name
+	Rate     float64           `json:"rate,omitempty"`     // open loop: its arrival rate, whether given or that of the run
+	FromNS   int64             `json:"from_ns"`            // when it began, counted from the start of the clients
+	ToNS     int64             `json:"to_ns"`              // when it was to end
+	WindowNS int64             `json:"window_ns"`          // the part of it that was measured; 0 if it lies within the warm-up, or was not reached
 
 	Throughput Interval `json:"throughput"`        // the commits per second of that part
 	Goodput    *float64 `json:"goodput,omitempty"` // with deadlines: those of them that were in time
@@ -34,6 +38,42 @@ type PhaseBacklog struct {
 
 // ChangesOverTime reports whether the run has several phases. Such a run is not meant to reach a steady state.
 func (r *Result) ChangesOverTime() bool { return len(r.Phases) > 1 }
+
+// CombinePhaseIntervals replaces the run's confidence intervals, whose batches would take the planned changes for noise. Only
+// the throughput gets a new one, from those of the phases. It is part of the simulator's implementation.
+func (r *Result) CombinePhaseIntervals() {
+	r.Confidence.Withdraw()
+	var squares float64
+	for i := range r.Phases {
+		p := &r.Phases[i]
+		if p.WindowNS > 0 && !p.Throughput.Known() {
+			return
+		}
+		half := float64(p.Throughput.Half * stats.Ratio(p.WindowNS, r.WindowNS))
+		squares += float64(half * half)
+	}
+	r.Confidence.Throughput.Half = math.Sqrt(squares)
+}
+
+// backlogSymptom returns the symptom of a run that ends with the backlog of a phase, or 0.
+func (r *Result) backlogSymptom() outcome.Outcome {
+	switch {
+	case !r.ChangesOverTime() || !slices.ContainsFunc(r.Phases, Phase.leavesBacklog):
+		return 0
+	case r.Phases[len(r.Phases)-1].leavesBacklog():
+		return outcome.OverCapacity
+	default:
+		return outcome.NoRecovery
+	}
+}
+
+func (p Phase) leavesBacklog() bool { return p.Backlog != nil && !p.Backlog.Drained }
+
+// endsUnfinished reports whether a class is a phase whose backlog is still there at the end of the run.
+func (r *Result) endsUnfinished(k *Class) bool {
+	p := r.phaseOf(k.Name)
+	return p != nil && p.leavesBacklog() && k.Unfinished > 0
+}
 
 // PhaseClasses returns the measured phases as classes, named as in metric expressions and CSV: "phase:sale".
 func (r *Result) PhaseClasses() (classes []Class) {

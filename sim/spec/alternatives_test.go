@@ -23,6 +23,7 @@ var withoutAlternatives = map[string]string{
 	"dedicated-clients":                   "it changes what the weights of the classes mean, and so the work that is compared",
 	"per-client":                          "it sets the length of a run",
 	"replication initial-leaders":         "they select how Raft is simulated; replicas varies the replication",
+	"hot-set":                             "per-client only repeats the runs of earlier releases",
 	"fault crash failure-detection":       "a fault plan is the subject of an experiment",
 }
 

@@ -74,19 +74,19 @@ func (s *Spec) Figures() []string {
 	if kinds == noFigures {
 		return nil
 	}
-	if !s.given.has("figures") && s.disturbsOpenLoop() {
+	if !s.given.has("figures") && s.needsTimeSeries() {
 		kinds = "over-time," + kinds
 	}
 	return slices.DeleteFunc(strings.Split(kinds, ","), func(kind string) bool { return kind == noFigures })
 }
 
-// disturbsOpenLoop reports whether any run is an open loop with faults, whose recovery only a time series shows.
-func (s *Spec) disturbsOpenLoop() bool {
-	if !slices.ContainsFunc([]string{"fault", "crash", rowsName, conditionalName}, s.given.has) {
+// needsTimeSeries reports whether any run has phases, or is an open loop with faults, whose recovery only a time series shows.
+func (s *Spec) needsTimeSeries() bool {
+	if !slices.ContainsFunc([]string{"fault", "crash", phasesName, rowsName, conditionalName}, s.given.has) {
 		return false // No run has faults by default, and expanding a large sweep is slow.
 	}
 	runs, _ := s.Expand() // an invalid spec has no figures
-	return slices.ContainsFunc(runs, func(r Run) bool { return r.Rate > 0 && r.HasFaults() })
+	return slices.ContainsFunc(runs, func(r Run) bool { return r.ChangesOverTime() || r.Rate > 0 && r.HasFaults() })
 }
 
 // HasFormerCharts reports whether the spec's version is from before any parameter could be the x-axis of a chart. Such a

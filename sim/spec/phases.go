@@ -22,14 +22,11 @@ import (
 // Phase is a period of a run. It is part of the simulator's implementation.
 type Phase struct {
 	Name     string
-	From, To time.Duration // since the clients started
-	Settings []Change      // as given
-	Run      Run           // with those settings and no phases; it lacks the weights
+	From, To time.Duration     // since the clients started
+	Settings map[string]string // those that it gives; nil if none
+	Run      Run               // with those settings and no phases; it lacks the weights
 	Weights  []phases.Weight
 }
-
-// Describe returns the settings of the phase as text.
-func (p *Phase) Describe() string { return formatPhaseSettings(p.Settings) }
 
 // HasPhases reports whether the setting phases is set.
 func (r *Run) HasPhases() bool { return r.phases.list != nil }
@@ -42,7 +39,7 @@ func (r *Run) Phases() []Phase {
 	var all []Phase
 	var from time.Duration
 	for _, p := range r.phases.list {
-		resolved := Phase{Name: p.name, From: from, To: from + p.duration, Settings: p.settings, Run: r.Clone()}
+		resolved := Phase{Name: p.name, From: from, To: from + p.duration, Run: r.Clone()}
 		resolved.apply(&p)
 		all, from = append(all, resolved), resolved.To
 	}
@@ -64,7 +61,11 @@ func (p *Phase) apply(given *phase) {
 			delete(r.WorkloadParam, share)
 		}
 	}
+	if given.settings != nil {
+		p.Settings = map[string]string{}
+	}
 	for _, c := range given.settings {
+		p.Settings[c.Setting] = c.Value
 		class, isWeight := strings.CutPrefix(c.Setting, weightPrefix)
 		switch {
 		case isWeight:
@@ -206,9 +207,7 @@ func (v *validator) checkPhases() error {
 }
 
 func checkPhaseLoad(r *Run, p *Phase) error {
-	gives := func(setting string) bool {
-		return slices.ContainsFunc(p.Settings, func(c Change) bool { return c.Setting == setting })
-	}
+	gives := func(setting string) bool { return p.Settings[setting] != "" }
 	in, open := &p.Run, r.Rate > 0
 	switch {
 	case in.Peak:
@@ -275,9 +274,9 @@ func (u usage) phaseNotes() (texts []string) {
 		}
 	}
 	noted := map[string]bool{}
-	for _, p := range r.Phases() {
+	for i, p := range r.Phases() {
 		owner := paramOwnersOf(&p.Run)[0]
-		for _, c := range p.Settings {
+		for _, c := range r.phases.list[i].settings {
 			d := param.Find(owner.declared, c.Setting)
 			if d == nil || noted[c.Setting] || !param.IsConditional(d) {
 				continue

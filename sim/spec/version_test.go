@@ -47,7 +47,7 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 					t.Errorf("%s: no longer %s", release, line)
 				}
 			}
-			if noted := len(s.Notes()) > 0; noted != (len(upgraderOf(s.given).defaults) > 0) {
+			if noted := len(s.Notes()) > 0; noted != s.given.predates("0.10.0") { // Later changes do not affect these runs.
 				t.Errorf("%s: notes %q", release, s.Notes())
 			}
 		}

@@ -88,22 +88,36 @@ func (c *comparison) page(whole *panel) page {
 		p.Sweep.Cursor = at
 	}
 
-	// Recovery and peaks have figures for each configuration. The first screen has room for those of one.
+	// Phases, recovery and peaks have figures for each configuration. The first screen has room for those of one.
 	focused := panel{configurations: whole.configurations[at : at+1]}
-	first := c.recoveryCharts(focused.runs())
+	first := slices.Concat(c.phaseCharts(focused.runs()), c.recoveryCharts(focused.runs()))
 	if focused.has(isAtPeak) {
 		first = append(first, c.loadCurves(focused.runs())...)
 	}
 	p.Charts = slices.Concat(first, p.Charts)
+	p.addFigures("Phases", c.phaseCharts(runs))
 	p.addFigures("Recovery", c.recoveryCharts(runs))
 	p.addFigures("Load curves", c.loadCurves(runs))
 	p.addFigures("Latency distribution", c.distributions(runs))
 	return p
 }
 
+// phaseCharts returns each time series of runs with phases.
+func (c *comparison) phaseCharts(runs []*reports.Result) (all []chart) {
+	if !slices.ContainsFunc(runs, (*result.Result).ChangesOverTime) {
+		return nil
+	}
+	for _, e := range c.figuresOf(runs, "over-time") {
+		if e.Of != charts.AllPhaseSeries {
+			all = append(all, figure(e))
+		}
+	}
+	return all
+}
+
 // recoveryCharts returns the commits over time if the runs have faults, and also the backlog if they are open loops.
 func (c *comparison) recoveryCharts(runs []*reports.Result) (all []chart) {
-	if !slices.ContainsFunc(runs, (*result.Result).Faulted) {
+	if !slices.ContainsFunc(runs, (*result.Result).Faulted) || slices.ContainsFunc(runs, (*result.Result).ChangesOverTime) {
 		return nil
 	}
 	for _, e := range c.figuresOf(runs, "over-time") {

@@ -22,8 +22,13 @@ const overloadLink = "command=run&protocol=2pl,to,occ&distribution=uniform&keys=
 const mapLink = "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0.3,0.6,0.9,1.2&read=0.1,0.5,0.9,0.99&seed=1..3&" +
 	"ops=4&clients=12&replication=quorum"
 
+// phasesLink makes the keys hot and the requests write-heavy for a while.
+const phasesLink = "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0.3&seed=1..3&replication=quorum&" +
+	"phases=calm:1s%3Bsale:1s:theta=0.99,read=0.2%3Bafter:1s"
+
 var experiments = []Preset{
 	{Choice{weblink.DefaultExperiment, "Skew"}, "Which protocol is fastest as the keys become skewed?"},
 	{Choice{mapLink, "Who wins where"}, "Which protocol is fastest at each theta and share of reads?"},
 	{Choice{overloadLink, "Overload"}, "Which protocol recovers from a surge of load, and what helps?"},
+	{Choice{phasesLink, "Phases"}, "How does each protocol fare when the workload changes over time?"},
 }

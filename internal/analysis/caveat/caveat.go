@@ -26,6 +26,9 @@ const (
 	NotRecovered    Kind = "not-recovered"    // it is overloaded, draining or degraded at the end; value is the share of such seeds
 	LastingLoss     Kind = "lasting-loss"     // it counts as recovered, but stays slower than before its faults; value is the share of such seeds
 	NoFault         Kind = "no-fault"         // a fault of the plan did not start, or had no effect
+	PhaseBacklog    Kind = "phase-backlog"    // a backlog grew during the phase that group names; value is its size at the end of that phase
+	PhaseChange     Kind = "phase-change"     // it did not recover from its faults, but its phases may explain that
+	OwnHotSets      Kind = "own-hot-sets"     // each client moved its own hot set, so that the clients stopped conflicting
 	Errors          Kind = "errors"           // errors ended requests; value is their share
 	Overloaded      Kind = "overloaded"       // most requests are late; value is the late share
 	FreshKeys       Kind = "fresh-keys"       // retries draw other keys, and so escape hot ones; value is the abort rate
@@ -57,7 +60,7 @@ const (
 
 // Kinds lists all kinds, in the order in which they are shown.
 var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, Collapsed, NotRecovered, LastingLoss, NoFault, NoPeak, MissingClass, NeverRan, Errors, GivenUp, Overloaded,
+	ClientLimit, Failed, Unstable, Collapsed, NotRecovered, LastingLoss, PhaseChange, PhaseBacklog, OwnHotSets, NoFault, NoPeak, MissingClass, NeverRan, Errors, GivenUp, Overloaded,
 	RolledBack, OtherMix, FewerWrites, LongerDeadline, Weaker, Async,
 	UnequalSettings, FewerLatches, KeyHints, FreeDecisions, FreshKeys, HiddenGroup, TradeOff, OneSeed, TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
 }
@@ -68,7 +71,7 @@ type Caveat struct {
 	Side  string `json:"side"`            // the protocol or configuration that it is about
 	Rival string `json:"rival,omitempty"` // the other side, if it holds only beside that one
 	Scope string `json:"scope,omitempty"` // the settings under which it holds, if several were compared
-	Group string `json:"group,omitempty"` // the transaction class or client zone, unless it holds for all requests
+	Group string `json:"group,omitempty"` // the transaction class, client zone or phase, unless it holds for all requests
 
 	Metric     string  `json:"metric,omitempty"`      // the metric that it is about, if any
 	Value      float64 `json:"value,omitempty"`       // the side's value of that metric, or as the kind defines it
@@ -81,6 +84,9 @@ type Caveat struct {
 	Critical bool `json:"critical,omitempty"`
 	// ThresholdNS is the time after which a request is late, if that matters and the requests have a common one.
 	ThresholdNS int64 `json:"threshold_ns,omitempty"`
+	// LastsNS is the time for which a backlog outlasted its phase, until it had drained or the run ended.
+	LastsNS int64 `json:"lasts_ns,omitempty"`
+	Drained bool  `json:"drained,omitempty"` // true if that backlog drained on all seeds
 	// Evidence is the note of a run that the caveat rests on, if there is one.
 	Evidence note.Note `json:"evidence,omitzero"`
 	// Rejected is the share of rejected arrivals among the requests that a side gave up.
@@ -106,7 +112,7 @@ type List []Caveat
 // because it cannot win.
 func (l List) Severity() note.Severity {
 	critical := func(c Caveat) bool { return c.Critical || c.Kind == MissingClass && c.Group == "" }
-	if l.Has(ClientLimit, Failed, Collapsed, NotRecovered, NoFault, NeverRan, Errors) || slices.ContainsFunc(l, critical) {
+	if l.Has(ClientLimit, Failed, Collapsed, NotRecovered, PhaseChange, OwnHotSets, NoFault, NeverRan, Errors) || slices.ContainsFunc(l, critical) {
 		return note.SeverityCritical
 	}
 	return note.SeverityWarning

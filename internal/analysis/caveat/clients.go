@@ -25,6 +25,9 @@ const Contended = "contended"
 func (s Side) clientLimit() List {
 	first := s.Runs[0]
 	rate, clients, mpl := first.Settings().Rate, first.Settings().Clients, first.Settings().MPL
+	for i := range first.Phases { // The clients must suffice for the busiest phase.
+		rate = max(rate, first.Phases[i].Rate)
+	}
 	heldUp := func(r *result.Result) bool { return r.Faulted() || runset.Bottlenecked(r) }
 	if rate == 0 || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
 		return nil

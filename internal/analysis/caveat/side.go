@@ -25,7 +25,8 @@ type Side struct {
 // Of returns the caveats that a side has whatever it is compared with.
 func Of(s Side) List {
 	state := steady.Of(s.Runs...)
-	all := slices.Concat(s.clientLimit(), s.steadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak())
+	all := slices.Concat(s.clientLimit(), s.steadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak(),
+		s.phaseBacklog(), s.phaseChange(), s.ownHotSets())
 	for i := range all {
 		all[i].Side = s.Name
 	}

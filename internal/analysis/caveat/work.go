@@ -177,7 +177,7 @@ func AgainstIn(m metric.Metric, s, rival Side) List {
 	if m.OfDeadlines() {
 		all = append(all, s.longerDeadline(m, rival)...)
 	}
-	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) || m.Name == metric.StarvedWorst
+	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) && !m.OfPhase() || m.Name == metric.StarvedWorst
 	if ofOneClass && s.Dedicated() && rival.Dedicated() && !upgrade.RankedByMix(s.Runs[0]) {
 		return all.Without(OtherMix)
 	}

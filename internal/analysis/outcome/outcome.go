@@ -16,8 +16,8 @@ const (
 	GrowingBacklog                     // without a fault, the backlog grows without bound
 	FailedCheck                        // the run failed a check, or reached a limit
 	Collapse                           // after its faults, it no longer serves a load that it served before
-	OverCapacity                       // with faults, it lacks the capacity for its load
-	NoRecovery                         // it ended before it had recovered from its faults
+	OverCapacity                       // with faults or phases, it lacks the capacity for its load
+	NoRecovery                         // it ended before it had recovered from its faults, or from the backlog of a phase
 	TooShort                           // the backlog grows, but only a longer run can show whether it does so without bound
 	MostlyLate                         // most requests exceed their threshold
 	LateClass                          // most requests of one class do, although they are not starved

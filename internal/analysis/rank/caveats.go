@@ -145,7 +145,8 @@ func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
 				if behind := o.Value.Mean / v.Value.Mean; m.Unit == metric.Rate && behind > 1 {
 					explained = behind * min(behind, clearLead)
 				}
-				if other.beatsInGroup(own, explained, each) {
+				hasOwnTable := strings.HasPrefix(group, metric.PhasePrefix)
+				if !hasOwnTable && other.beatsInGroup(own, explained, each) {
 					all = append(all, own.behind(other, caveat.HiddenGroup, m))
 				} else {
 					all = append(all, v.hiddenStarvation(&o, group, each)...)
@@ -203,8 +204,10 @@ func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
 		if m.Class == metric.All || !m.PerClass || favoured == nil {
 			return nil
 		}
-		isZone := func(group string) bool { return strings.HasPrefix(group, metric.ZonePrefix) }
-		groups := slices.DeleteFunc(runset.Groups(v.Runs[0]), func(g string) bool { return g == favoured.Name || isZone(g) != isZone(favoured.Name) })
+		kindOf := func(group string) [2]bool {
+			return [2]bool{strings.HasPrefix(group, metric.ZonePrefix), strings.HasPrefix(group, metric.PhasePrefix)}
+		}
+		groups := slices.DeleteFunc(runset.Groups(v.Runs[0]), func(g string) bool { return g == favoured.Name || kindOf(g) != kindOf(favoured.Name) })
 		costs := []By{v.By.OfClass(metric.All)}
 		if v.side().Dedicated() && !costs[0].Default() { // without dedicated clients, all classes have a fixed share of the throughput
 			costs = []By{ByThroughput, costs[0]}

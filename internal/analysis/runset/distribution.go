@@ -1,6 +1,8 @@
 package runset
 
 import (
+	"slices"
+
 	"interleave/internal/base/param"
 	"interleave/reports/result"
 )
@@ -11,10 +13,16 @@ type Distribution struct {
 	Theta string // "" if the distribution has no such parameter
 }
 
-// DistributionOf returns the key distribution of a run.
+// DistributionOf returns the key distribution of a run, without what all its phases replace.
 func DistributionOf(r *result.Result) Distribution {
 	s := r.Settings()
-	if s.Theta == nil {
+	everyPhaseSets := func(name string) bool {
+		return r.Phases != nil && !slices.ContainsFunc(r.Phases, func(p result.Phase) bool { return p.Settings[name] == "" })
+	}
+	if everyPhaseSets("distribution") {
+		return Distribution{}
+	}
+	if s.Theta == nil || everyPhaseSets("theta") {
 		return Distribution{Name: s.Distribution}
 	}
 	return Distribution{s.Distribution, param.Value{Float: *s.Theta}.Format(param.Float)}

@@ -159,10 +159,10 @@ func rarestClass(r *result.Result) string {
 	return class
 }
 
-// Groups names the groups of requests that a total can hide: the transaction classes and the client zones, if there are
+// Groups names the groups of requests that a total can hide: the transaction classes, the client zones and the phases, if there are
 // several of them.
 func Groups(r *result.Result) (names []string) {
-	for _, groups := range [][]result.Class{r.Classes, r.ZoneClasses()} {
+	for _, groups := range [][]result.Class{r.Classes, r.ZoneClasses(), r.PhaseClasses()} {
 		for i := 0; i < len(groups) && len(groups) > 1; i++ {
 			names = append(names, groups[i].Name)
 		}

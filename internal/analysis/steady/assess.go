@@ -54,6 +54,8 @@ func (f *Finished) Assess(r *result.Result) {
 		r.MarkUnsteady(note.FallingBehind(f.FallingBehind))
 		r.Unstable = true
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+	case r.ChangesOverTime() && !r.Outcome().Has(outcome.NotSteady): // Only a backlog that no phase explains is unplanned.
+		r.CombinePhaseIntervals()
 	case f.Plan.latencyDrifts(&f.Snapshot) && !r.Unstable && longerHelps:
 		n := note.Unsteady.With(note.Args{Detail: note.DriftingLatency, Changes: a.orAutomatic(note.Changes{})})
 		r.MarkUnsteady(n.Text)
@@ -103,6 +105,9 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 		args.Changes = a.orAutomatic(note.Changes{})
 	default:
 		args.Changes = a.steady(0)
+	}
+	if r.ChangesOverTime() { // The phases decide its length.
+		args.Changes = note.Changes{}
 	}
 	n := note.Unsteady.With(args)
 	r.Unsteady = n.Text

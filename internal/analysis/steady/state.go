@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -118,6 +119,12 @@ const minCompletedShare = 0.9
 
 func saturated(r *result.Result) bool {
 	rate := r.Settings().Rate
+	if r.Phases != nil {
+		rate = 0
+		for i := range r.Phases {
+			rate += float64(r.Phases[i].Rate * stats.Ratio(r.Phases[i].WindowNS, r.WindowNS))
+		}
+	}
 	shedsLoad := float64(ended(r)-abandoned(r)) < minCompletedShare*float64(ended(r))
 	return shedsLoad || CompletionRate(r) < minCompletedShare*rate && !fewArrived(r, rate)
 }

@@ -115,6 +115,11 @@ func RankedByMix(r *result.Result) bool { return strings.HasPrefix(r.Version, "0
 // resource. Only that search gives the same loads again.
 func UsedFormerPeakRule(r *result.Result) bool { return semver.Compare(r.Version, "0.10.0") < 0 }
 
+// HasOwnHotSets reports whether each client of r would move its own hot set, as all did before version 0.11.
+func HasOwnHotSets(r *result.Result) bool {
+	return r.Setting("hot-set") == "per-client" || semver.Compare(r.Version, "0.11.0") < 0
+}
+
 // field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
 func field[T any](of func(*result.Result) *T) func(stored, repeated *result.Result) {
 	return func(stored, repeated *result.Result) {

@@ -48,10 +48,11 @@ func Main(files []string) (main []string) {
 	if !slices.ContainsFunc(files, func(name string) bool { return strings.Contains(name, "-best") }) {
 		kinds = append([]string{"map.pdf"}, kinds...)
 	}
-	// Only an open loop with faults has a figure of its backlog.
+	// Only an open loop with faults or phases has a figure of its backlog.
 	if slices.ContainsFunc(files, func(name string) bool { return strings.HasPrefix(name, "over-time-backlog") }) {
 		kinds = append([]string{"over-time-commits", "over-time-backlog"}, kinds...)
 	}
+	kinds = append([]string{"over-time-phases"}, kinds...)
 	for _, kind := range kinds {
 		ofKind := slices.DeleteFunc(slices.Clone(files), func(name string) bool {
 			return !strings.HasPrefix(name, kind) || strings.HasPrefix(name, "latency-cdf")

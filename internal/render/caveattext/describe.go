@@ -27,6 +27,12 @@ func describe(c caveat.Caveat, wording message.Renderer) string {
 			text += "; because of conflicts, more clients may not help"
 		}
 		return text
+	case caveat.PhaseBacklog:
+		return "under " + side + ", " + phaseBacklog(c)
+	case caveat.PhaseChange:
+		return "the recovery of " + side + " is judged against the time before the first fault, so a change of phase may explain the loss"
+	case caveat.OwnHotSets:
+		return "each client of " + side + " moved its own hot set, so the clients drifted apart and conflicted too rarely"
 	case caveat.Failed:
 		return "a run of " + side + " has the verdict " + c.Detail
 	case caveat.Unstable:
@@ -155,8 +161,23 @@ func whyKnee(c caveat.Caveat) string {
 	return "take too long to reach a steady state"
 }
 
-// group returns a text such as "class long" or "zone tokyo", or "" for all requests.
+func phaseBacklog(c caveat.Caveat) string {
+	text := units.Count(uint64(c.Value)) + " requests pile up in " + group(c)
+	switch {
+	case c.Drained:
+		return text + ", and take another " + units.Time(c.LastsNS) + " to drain"
+	case c.LastsNS > 0:
+		return text + ", and have not drained when the run ends " + units.Time(c.LastsNS) + " later"
+	default:
+		return text + ", with which the run ends"
+	}
+}
+
+// group returns a text such as "class long", "zone tokyo" or "phase sale", or "" for all requests.
 func group(c caveat.Caveat) string {
+	if phase, ok := strings.CutPrefix(c.Group, metric.PhasePrefix); ok {
+		return "phase " + phase
+	}
 	if zone, ok := strings.CutPrefix(c.Group, metric.ZonePrefix); ok {
 		return "zone " + zone
 	}

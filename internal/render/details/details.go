@@ -43,7 +43,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		heading, t.Sentences(critical), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), verdicts+t.Sentences(others),
 		ranktext.OptimaText(ranked.Choice(), t.Width), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
 		t.outcomes(), t.deadlines(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
-		t.placementLines(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
+		t.placementLines(), t.phases(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
 		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(found.Remedies()...)+sensitivityLine(ranked, t.Printer),
 	))
 	return err

@@ -162,6 +162,8 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 				if slices.ContainsFunc(w.Results, (*result.Result).Faulted) {
 					continue // it is the default of a plan's baseline
 				}
+			case "phases":
+				text = phasesOf(r)
 			case "check":
 				text = "isolation not checked"
 			case "full-replication": // it does not count as varying if it differs only between protocols

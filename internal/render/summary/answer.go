@@ -44,6 +44,10 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 		values.others = t.others[len(otherMetrics(t.Comparison)):]
 		a.Tables = []answer.Table{values.table()}
 	}
+	if phases := rankPhases(c); phases != nil {
+		a.Sentence = strings.TrimSpace(a.Sentence + " " + phases.sentence())
+		a.Tables = append(a.Tables, phases.table(ranktext.RowName))
+	}
 	if !t.hasAllMetrics() && t.others != nil {
 		a.TradeOff = ranktext.TradeOff(t.Conclusion(), t.others)
 	}

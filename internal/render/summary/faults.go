@@ -47,7 +47,7 @@ func (s *screen) faultSummary() string {
 	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
 	planned := s.of(faulted, s.Printer)
 	return prose.Sections(s.heading("fault"), s.failures(), table, ranktext.OwnSettingLines(s.Comparison, s.Width),
-		s.Sentences(changingLead(faulted))+planned.victims()+s.faultRemarks(compared)+planned.closingRemarks())
+		planned.phaseTable()+s.Sentences(changingLead(faulted))+planned.victims()+s.faultRemarks(compared)+planned.closingRemarks())
 }
 
 func hasBaseline(r *result.Result) bool {

@@ -146,7 +146,7 @@ func (s *screen) failures() string {
 
 // remarks returns the lines below the body: further results, and then the closing remarks.
 func (s *screen) remarks() string {
-	return s.classTables() + s.Sentences([]string{ranktext.Standard(s.Comparison)}) + s.victims() + s.Sentences([]string{s.manyAttempts()}) + s.closingRemarks()
+	return s.phaseTable() + s.classTables() + s.Sentences([]string{ranktext.Standard(s.Comparison)}) + s.victims() + s.Sentences([]string{s.manyAttempts()}) + s.closingRemarks()
 }
 
 // closingRemarks returns the findings that are not in the heading, and the flags that show more.
