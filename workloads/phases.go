@@ -47,8 +47,8 @@ func (w *ycsb) Join(all []txnproto.Workload) {
 // Join implements clienthook.Joiner.
 func (w *tpcc) Join(all []txnproto.Workload) {
 	for _, other := range all {
-		if o, ok := other.(*tpcc); ok { // the variant of DBx1000 delivers nothing
-			o.delivered = w.delivered
+		if o, ok := other.(*tpcc); ok { // The variant of DBx1000 has no such state.
+			o.tpccState = w.tpccState
 		}
 	}
 }

@@ -61,7 +61,12 @@ type tpcc struct {
 	remoteLines    float64
 	remotePayments float64
 	population     *population
-	delivered      map[place]*frontier // by district, over its NEW-ORDER keys
+	tpccState
+}
+
+// tpccState is what changes during a run. Its phases share it.
+type tpccState struct {
+	delivered map[place]*frontier // by district, over its NEW-ORDER keys
 
 	warehouse, district, customer, stock, order, orderLine, history *table
 }
@@ -91,7 +96,10 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	w := &tpcc{
 		weights: weights, warehouses: int64(p.Int("warehouses")), clients: clients, terminals: terminals{shared: clients == 1},
 		remoteLines: p.Float("remote-lines"), remotePayments: p.Float("remote-payments"),
-		population: newPopulation(), delivered: map[place]*frontier{},
+		population: newPopulation(),
+	}
+	w.tpccState = tpccState{
+		delivered: map[place]*frontier{},
 		warehouse: newTable(columns{62}), district: newTable(columns{24, 38}), customer: newTable(columns{-24, 24, 7, 7}),
 		stock: newTable(columns{8, 24, 15, 15}), order: newTable(columns{12, 4, 4}), orderLine: newTable(columns{17, 19, 4, 20, 1}),
 		history: newTable(columns{20, 19, 4, 12}),

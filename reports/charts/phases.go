@@ -140,7 +140,12 @@ func (s *Set) phaseGroups() (groups []Group) {
 func (s *Set) phaseChart(conf *configuration, all ...*phaseSeries) Chart {
 	const stackedHeight, gap = 100.0, 16.0
 	first, height := conf.Variants[0].Runs[0], plotBottom-top
-	c := Chart{Kind: "over-time", Of: all[0].name, Title: all[0].title + " over time", Legend: s.legend([]*configuration{conf})}
+	c := Chart{Kind: "over-time", Of: all[0].name, Title: all[0].title + " over time"}
+	var samples []line
+	for _, place := range s.placesIn([]*configuration{conf}) {
+		samples = append(samples, line{lineLook: s.emptyLine(place).lineLook, noMarkers: true})
+	}
+	c.Legend = lineLegend(samples, s.width)
 	if len(all) > 1 {
 		c.Of, c.Title, height = AllPhaseSeries, "Throughput, aborts and latency over time", stackedHeight
 	}

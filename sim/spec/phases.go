@@ -222,7 +222,7 @@ func checkPhaseLoad(r *Run, p *Phase) error {
 		return message.Errorf("clients cannot change with %v, which may hold the requests of a client that stops: want the run's %d", message.Setting("retry-buffer"), r.Clients)
 	case r.DedicatedClients && !open && (in.Clients != r.Clients || p.Weights != nil || gives("classes") || gives("transactions") || gives("audit")):
 		return message.Errorf("the clients and the weights cannot change with %v, which divides the clients once: want one of the two", message.Setting(dedicatedName))
-	case !slices.Equal(in.ReportedLocalities(), r.ReportedLocalities()):
+	case in.hasHomes() != r.hasHomes() || !slices.Equal(in.ReportedLocalities(), r.ReportedLocalities()):
 		return errors.New("it would give the rows home regions: want multi-home or foreign-home for the whole run too")
 	default:
 		return nil

@@ -28,6 +28,7 @@ var sampleValues = map[string]string{
 	"client-zones": "all tokyo-1", "ordering-zone": "first tokyo-1", "txn-shards": "1 2",
 	"fault": "none pause:n1@5ms+5ms", "crash": "n1@5ms+5ms n2@5ms+5ms", "election-timeout": "50ms 100ms",
 	"lease": "40ms 50ms", "backoff-factor": "2 3", "every": "1 10", "hot-data": "0.1 0.2", "remote": "0 1",
+	"phases": "a:10ms;b:10ms:ops=2,clients=1",
 }
 
 // sampleContexts has the flags that a setting or a parameter needs in all of its commands. The keys list their names.
@@ -36,7 +37,7 @@ var sampleContexts = map[string]string{
 	"priority dedicated-clients":           "--classes=a:1:ops=1;b:1:ops=2",
 	"theta":                                "--distribution=zipfian",
 	"salt":                                 "--distribution=scrambled-zipfian",
-	"hot-data hot-ops every":               "--distribution=moving-hotspot",
+	"hot-data hot-ops every hot-set":       "--distribution=moving-hotspot",
 	"percentile fraction":                  "--distribution=exponential",
 	"remote":                               "--workload-param=txn-shards=2",
 	"batch-checks":                         "--pipeline=true",

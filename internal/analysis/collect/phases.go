@@ -22,8 +22,9 @@ type Phase struct {
 	Thresholds []result.Threshold
 }
 
-// stepsPerRun is the approximate length of the time series of all phases together.
-const stepsPerRun = 120
+// stepsPerRun is the usual length of the time series of all phases together. It is up to twice that if short phases would
+// otherwise have too few steps for a confidence interval.
+const stepsPerRun, stepsForInterval = 60, minBatches + 4
 
 // phases has the statistics of the phases of a run. Its methods do nothing in a run without any.
 type phases struct {
@@ -51,7 +52,7 @@ type phaseStep struct {
 func newPhases(list []Phase) (p phases) {
 	for i := range list {
 		length := list[i].To - list[i].From
-		steps := max(1, int(math.Round(stepsPerRun*stats.Ratio(length, list[len(list)-1].To))))
+		steps := max(1, min(stepsForInterval, 2*stepsPerRun/len(list)), int(math.Round(stepsPerRun*stats.Ratio(length, list[len(list)-1].To))))
 		p.all = append(p.all, phaseStats{Phase: &list[i], requests: newSparseClassStats(), step: length / time.Duration(steps), steps: make([]phaseStep, steps)})
 	}
 	return p

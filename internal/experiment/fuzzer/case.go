@@ -1,6 +1,7 @@
 package fuzzer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,6 +31,9 @@ type Case struct {
 	seed     rng.Seed
 	patience int  // recovery periods from the last healing to the end of the run
 	ordinary bool // see Size
+
+	phases []string      // the settings of each
+	length time.Duration // the duration, unless it follows from the faults
 }
 
 // timeoutGroup holds the settings that are refused in a run without faults.
@@ -75,7 +79,10 @@ func (c Case) Run() (spec.Run, error) {
 	r := runs[0] // the default of distribution makes two
 	timeouts := r.Timeouts()
 	if !counted {
-		r.Duration = c.duration(timeouts)
+		r.Duration = cmp.Or(c.length, c.duration(timeouts))
+	}
+	if err := c.setPhases(&r); err != nil {
+		return r, err
 	}
 	jumps := slices.DeleteFunc(slices.Clone(c.plan), func(f fault.Fault) bool { return f.Kind != fault.ClockJump })
 	if jumps.Lag() >= timeouts.ClockMargin() {

@@ -103,6 +103,7 @@ func (s Space) Case(n int) (c Case, err error) {
 			d.drawOverload()
 			d.drawGranting(protocol)
 			d.drawPolicies()
+			d.drawPhases()
 			return d.c, nil
 		}
 	}

@@ -83,6 +83,7 @@ func checkCases(t *testing.T, n int) map[string]bool {
 		for _, s := range c.settings {
 			seen[s.key()] = true
 		}
+		seen["phases"] = seen["phases"] || strings.Contains(strings.Join(c.phases, ""), "=")
 		for _, f := range c.plan {
 			seen[f.Kind.Name+" fault"] = true
 			seen["unhealed"] = seen["unhealed"] || f.Duration == 0 && !f.Kind.StopsNodes() && f.Kind != fault.ClientDeath
@@ -95,6 +96,9 @@ func TestCasesUseEveryFaultKindAndReplication(t *testing.T) {
 	seen := checkCases(t, 75)
 	if !seen["deadline"] {
 		t.Error("no case has a deadline")
+	}
+	if !seen["phases"] {
+		t.Error("no case has a phase that changes a setting")
 	}
 	if !seen["unhealed"] {
 		t.Error("no network fault or pause is left unhealed")

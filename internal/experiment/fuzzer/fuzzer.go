@@ -36,6 +36,7 @@
 //   - One case in six, of either kind, becomes an open loop with a surge.
 //   - Half of these and a quarter of the others have a deadline, which may differ between the classes.
 //   - One case in four draws an admission order, an attempt timeout and a backoff factor.
+//   - One case in five has phases, which change its keys, its mix and its load.
 //
 // # Cases for a commit protocol
 //

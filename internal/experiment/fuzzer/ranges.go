@@ -57,6 +57,7 @@ var settingRules = map[string]rule{
 	"leaders": derived, "client-zones": derived, "service-failover": derived,
 	"full-replication": derived, "ordering-zone": derived, "dedicated-clients": derived,
 	"admission-order": derived, "attempt-timeout": derived, "backoff-factor": derived,
+	"phases": derived, "hot-set": excluded("only repeats the runs of earlier releases"),
 	"deadline": derived, "cpu-log": derived, "log-syncs": derived, "disk-sync": derived, "shared-cpus": derived,
 
 	"replication":       excluded("only raft models faults; see faultFreeRules"),
@@ -205,6 +206,7 @@ var workloadRules = map[string]rule{
 	"percentile":      sometimes("80"),
 	"fraction":        sometimes("0.5"),
 	"salt":            sometimes("1"),
+	"hot-offset":      derived,
 }
 
 // workloadWeights has the workloads whose weight is not 2.

@@ -37,7 +37,7 @@ type Report struct {
 	protocols, workloads, sizes, replication, faults tally // runs that have each
 	unhealed                                         tally // runs with a fault that never heals
 	parts                                            tally // runs that have each, unless it is the default
-	overload                                         tally // runs with a deadline, a surge, an admission order or an attempt timeout
+	overload                                         tally // runs with a deadline, a surge, an admission order, an attempt timeout or phases
 	events, aborts                                   tally
 	anomalies                                        tally // runs without isolation that have each
 }
@@ -78,7 +78,7 @@ func (r *Report) add(number int, o outcome) {
 		}
 	}
 	r.addOverload(o.run.Deadline != "", plan)
-	for _, name := range []string{"admission-order", "attempt-timeout"} {
+	for _, name := range []string{"admission-order", "attempt-timeout", "phases"} {
 		if o.run.Changes(name) {
 			r.overload[name]++
 		}

@@ -49,6 +49,10 @@ func (s *shrinker) shrink(ctx context.Context) {
 }
 
 func (s *shrinker) simplifySettings(ctx context.Context) {
+	if steady := s.best.c; steady.phases != nil {
+		steady.phases = nil
+		s.first(ctx, []Case{steady})
+	}
 	for _, x := range s.best.c.settings {
 		if !x.required {
 			s.first(ctx, []Case{s.best.c.without(x.key())})
