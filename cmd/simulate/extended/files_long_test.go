@@ -19,6 +19,9 @@ func TestExamplesMatchTheBuiltIns(t *testing.T) {
 	}
 	for file, builtIn := range files {
 		p.run(0, words("test", file))
+		if builtIn == "" {
+			continue
+		}
 		var own, theirs float64
 		for _, r := range p.results("run --distribution zipfian --replication quorum --requests 5000 --seed 1..3 --protocol " + file + "," + builtIn) {
 			if r.ProtocolFile != nil {

@@ -332,8 +332,10 @@ func examplePath(name string) string {
 	return path
 }
 
-// examples maps each example to the built-in protocol that it resembles.
-var examples = map[string]string{"deadlock_detection": "2pl", "timestamp_ordering": "to", "multiversion": "mvto", "optimistic": "occ"}
+// examples maps each example to the built-in protocol that it resembles, if there is one.
+var examples = map[string]string{
+	"deadlock_detection": "2pl", "timestamp_ordering": "to", "multiversion": "mvto", "optimistic": "occ", "adaptive": "",
+}
 
 func TestExamplesLoad(t *testing.T) {
 	needs(t, "python3")
