@@ -51,6 +51,8 @@ type class struct {
 	// upto[i] is the share of shareKinds[0..i] in the words of a stream; a word
 	// belongs to the first kind whose upto is above it.
 	upto [txnproto.NumOpKinds]uint64
+	// sequence, if set, has the kind of each operation, which is then not drawn from the shares.
+	sequence []txnproto.OpKind
 }
 
 // mix is the classes with their weights.

@@ -25,7 +25,7 @@ type Info struct {
 var registered = registry.New[Info](registry.Workload)
 
 func init() {
-	for _, info := range []Info{ycsbInfo, tpccInfo, smallBankInfo, bankInfo, twoTransfersInfo, queueInfo, hotRowInfo, courseInfo()} {
+	for _, info := range []Info{ycsbInfo, tpccInfo, smallBankInfo, bankInfo, twoTransfersInfo, queueInfo, hotRowInfo, courseInfo(), retwisInfo()} {
 		registered.Add(info.Name, info)
 	}
 }

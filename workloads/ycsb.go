@@ -431,6 +431,9 @@ func (p *ycsbProgram) drawShape() (inserts uint64) {
 	for i := range p.ops {
 		op := &p.ops[i]
 		*op = ycsbOp{kind: c.kind(s.Uint64())}
+		if c.sequence != nil {
+			op.kind = c.sequence[i]
+		}
 		switch op.kind {
 		case txnproto.Read, txnproto.ReadForUpdate, txnproto.Delete:
 		case txnproto.Write, txnproto.Modify:

@@ -32,7 +32,7 @@ var Rows = []Row{
 		Values: labels{
 			"ycsb": "YCSB", "tpcc": "TPC-C", "smallbank": "SmallBank",
 			"bank": "Bank transfers", "two-transfers": "Two transfers", "queue": "Job queue",
-			"hot-row": "Hot row", "cmsc624": "CMSC 624", "sql": "SQL (pgbench)",
+			"hot-row": "Hot row", "cmsc624": "CMSC 624", "retwis": "Retwis", "sql": "SQL (pgbench)",
 		},
 	},
 	{Name: "workload-param", Label: "Benchmark parameters"},

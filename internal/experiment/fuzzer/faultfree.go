@@ -57,7 +57,7 @@ func conflictingClasses() []string {
 }
 
 // faultFreeWeights replace workloadWeights. Only YCSB has conflictingClasses.
-var faultFreeWeights = map[string]int{"ycsb": 30, "bank": 3, "tpcc": 1, "two-transfers": 0, "cmsc624": 0, "hot-row": 0}
+var faultFreeWeights = map[string]int{"ycsb": 30, "bank": 3, "tpcc": 1, "two-transfers": 0, "cmsc624": 0, "hot-row": 0, "retwis": 0}
 
 // faultFreeRequests is the length of a case, which is divided by the relative cost of its
 // workload and replication.

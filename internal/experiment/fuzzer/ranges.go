@@ -215,6 +215,7 @@ var workloadWeights = map[string]int{
 	"tpcc":          1, // its tables make a case several times as expensive
 	"cmsc624":       0, // a preset of ycsb
 	"hot-row":       0, // likewise
+	"retwis":        0, // likewise
 	"two-transfers": 0, // its two requests end before the faults
 }
 

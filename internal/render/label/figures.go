@@ -28,7 +28,7 @@ func Capitals(variant string) string {
 	return variant
 }
 
-var benchmarks = map[string]string{"ycsb": "YCSB", "tpcc": "TPC-C", "smallbank": "SmallBank"}
+var benchmarks = map[string]string{"ycsb": "YCSB", "tpcc": "TPC-C", "smallbank": "SmallBank", "retwis": "Retwis"}
 
 // properName returns the name that the literature has for a value, or "" if it has none.
 func properName(v dimension.Value) string {
