@@ -26,14 +26,18 @@ func (b *benchBase) oltpBench() bool { return b.child(b.root, "dbtype") != nil }
 // editable returns the values directly below an element and in its phases. A disabled phase stays disabled.
 func editable(parent *element) (values []*element) {
 	for _, e := range parent.children {
-		disabled := e.name == "rate" && strings.EqualFold(strings.TrimSpace(string(e.text)), "disabled")
 		if e.name == "works" || e.name == "work" {
 			values = append(values, editable(e)...)
-		} else if len(e.children) == 0 && !disabled && !slices.Contains(connectionElements, e.name) {
+		} else if len(e.children) == 0 && !isDisabledRate(e) && !slices.Contains(connectionElements, e.name) {
 			values = append(values, e)
 		}
 	}
 	return values
+}
+
+// isDisabledRate reports whether an element is a <rate> that disables its phase. It does not mark the element as used.
+func isDisabledRate(e *element) bool {
+	return e != nil && e.name == "rate" && strings.EqualFold(strings.TrimSpace(string(e.text)), "disabled")
 }
 
 func convertBenchBase(c *conversion, text string, edits []Setting) {
@@ -67,11 +71,18 @@ func convertBenchBase(c *conversion, text string, edits []Setting) {
 	if c.err != nil {
 		return
 	}
-	types = slices.DeleteFunc(types, func(t transactionType) bool { return t.weight == 0 })
 	database := b.setServer()
-	b.setLoad(phase, types, b.setWorkload(types))
+	if works := b.readWorks(types); works != nil {
+		b.setPhases(works)
+	} else {
+		b.setWorkload(running(types))
+		b.setSinglePhase(phase, running(types))
+	}
+	if strings.EqualFold(b.child(b.root, "newConnectionPerTxn").value(), "true") {
+		b.approximatef("<newConnectionPerTxn> is true, but connections cost nothing")
+	}
 	b.setRetry(database)
-	b.reportUnknown(b.unreadElements(b.root, phase))
+	b.reportUnknown(b.unreadElements(b.root))
 }
 
 // child returns the child of that name which applies to the benchmark, or nil. An element with the attribute
@@ -124,13 +135,18 @@ func (b *benchBase) phase() *element {
 		b.failf(0, "no phase runs: want a <work> in <works> whose <rate> is not disabled")
 		return nil
 	}
-	if len(phases) > 1 {
+	if len(phases) > 1 && len(b.enabledWorks()) == 1 {
 		b.approximatef("only phase %d of the %d in <works> is simulated", first+1, len(phases))
 	}
-	if serial := b.child(phases[first], "serial"); strings.EqualFold(serial.value(), "true") {
+	b.refuseSerial(phases[first])
+	phases[first].used = true
+	return phases[first]
+}
+
+func (b *benchBase) refuseSerial(phase *element) {
+	if serial := b.child(phase, "serial"); strings.EqualFold(serial.value(), "true") {
 		b.failf(serial.line, "<serial> is true, but running each transaction once is not simulated: want a timed phase")
 	}
-	return phases[first]
 }
 
 // databases maps the values of <type> to protocols.
@@ -244,71 +260,96 @@ func (b *benchBase) capacity(terminals float64, types []transactionType) float64
 	return capacity
 }
 
-// setRate selects an open loop.
-func (b *benchBase) setRate(phase *element, rate float64) {
-	b.set("rate", rate)
-	if phase.attrs["arrival"] != "poisson" {
-		b.approximatef("<rate> becomes Poisson arrivals, which conflict and queue more often than BenchBase's evenly spaced ones")
-	}
-	b.approximatef("latency includes the wait for a free terminal, which BenchBase omits; if <rate> is only an upper limit, %v", message.Use("rate", "0"))
+// load is how the terminals of a phase issue their requests.
+type load struct {
+	terminals float64
+	rate      float64       // of an open loop, or 0
+	regular   bool          // BenchBase spaces the arrivals of that loop evenly
+	wait      time.Duration // the mean pause of a terminal in a closed loop
+	expected  float64       // a rough estimate of the requests per second
 }
 
-// setLoad sets the clients, their rate or waits, and the run length. converted reports whether the file's benchmark
-// is the workload.
-func (b *benchBase) setLoad(phase *element, types []transactionType, converted bool) {
+// readLoad returns the load of a phase, in which the user's settings take precedence.
+func (b *benchBase) readLoad(phase *element, types []transactionType) (l load) {
 	terminals := b.number(b.root, "terminals", integers(1, maxClients), 0)
 	if terminals == 0 && !b.overridden("clients") {
 		b.failf(0, "<terminals> is missing: want the number of clients")
 	}
-	active := b.number(phase, "active_terminals", integers(1, max(terminals, 1)), terminals)
-	tpcc := converted && b.benchmark.name == "tpcc"
-	if tpcc && active < terminals && !b.overridden("clients") {
-		b.approximatef("the %s active terminals divide all warehouses and districts, whereas BenchBase reserves a part for the idle ones", format(active))
+	l.terminals = b.number(phase, "active_terminals", integers(1, max(terminals, 1)), terminals)
+	if b.overridden("clients") {
+		l.terminals = b.largest("clients")
+	} else if b.runsTPCC() && l.terminals < terminals {
+		b.approximatef("the %s active terminals divide all warehouses and districts, whereas BenchBase reserves a part for the idle ones", format(l.terminals))
 	}
-	terminals = b.setClients(int64(active))
-	expected := b.capacity(terminals, types)
-	var wait time.Duration
-	if converted {
-		wait = b.meanWait(types)
+	l.expected = b.capacity(l.terminals, types)
+	if b.keepsWorkload() {
+		l.wait = b.meanWait(types)
 	}
-	if wait > 0 {
-		expected = min(expected, terminals/wait.Seconds())
+	if l.wait > 0 {
+		l.expected = min(l.expected, l.terminals/l.wait.Seconds())
 	}
-	if e := b.child(phase, "rate"); e != nil && !strings.EqualFold(e.value(), "unlimited") && !b.overridden("rate", "think", "per-client") {
-		rate, err := strconv.ParseFloat(e.value(), 64)
-		switch {
-		case err != nil || !(rate >= 0.001 && rate <= 1e9):
-			b.failf(e.line, "<rate> is %s: want unlimited, or a number from 0.001 to 1000000000", quote(e.value()))
-		case wait > 0 && rate >= expected:
-			b.approximatef("<rate> does not apply: the terminals' waits set the pace")
-		case b.outOfReach(rate, expected):
-			b.approximatef("<rate> is far above the estimated capacity, so the terminals run in a closed loop; %v makes it an arrival rate",
-				message.SettingValue("rate", format(rate)))
-		default:
-			if wait > 0 {
-				b.approximatef("the terminals' waits do not apply: <rate> is lower, and sets the pace")
-			}
-			expected, wait = rate, 0
-			b.setRate(phase, rate)
-			if tpcc {
-				b.approximatef("each arrival uses the districts of the next terminal in turn, whereas BenchBase chooses an idle terminal")
-			}
+	e := b.child(phase, "rate")
+	if e == nil || strings.EqualFold(e.value(), "unlimited") || b.overridden("rate", "think", "per-client") {
+		return l
+	}
+	rate, err := strconv.ParseFloat(e.value(), 64)
+	switch {
+	case err != nil || !(rate >= 0.001 && rate <= 1e9):
+		b.failf(e.line, "<rate> is %s: want unlimited, or a number from 0.001 to 1000000000", quote(e.value()))
+	case l.wait > 0 && rate >= l.expected:
+		b.approximatef("<rate> does not apply: the terminals' waits set the pace")
+	case b.outOfReach(rate, l.expected):
+		b.approximatef("<rate> is far above the estimated capacity, so the terminals run in a closed loop; %v makes it an arrival rate",
+			message.SettingValue("rate", format(rate)))
+	default:
+		if l.wait > 0 {
+			b.approximatef("the terminals' waits do not apply: <rate> is lower, and sets the pace")
+		}
+		l = load{terminals: l.terminals, rate: rate, regular: phase.attrs["arrival"] != "poisson", expected: rate}
+	}
+	return l
+}
+
+// setLoad sets the clients, their rate or waits, and the seed.
+func (b *benchBase) setLoad(l load, types []transactionType) {
+	b.setClients(int64(l.terminals))
+	if l.rate > 0 {
+		b.set("rate", l.rate)
+		if l.regular {
+			b.approximatef("<rate> becomes Poisson arrivals, which conflict and queue more often than BenchBase's evenly spaced ones")
+		}
+		b.approximatef("latency includes the wait for a free terminal, which BenchBase omits; if <rate> is only an upper limit, %v", message.Use("rate", "0"))
+		if b.runsTPCC() {
+			b.approximatef("each arrival uses the districts of the next terminal in turn, whereas BenchBase chooses an idle terminal")
 		}
 	}
-	if wait > 0 {
-		b.setWaits(types, wait)
+	if l.wait > 0 && hasStandardWaits(types) {
+		b.set("workload-param.terminals", "standard")
+	} else if l.wait > 0 {
+		b.set("think", b.thinkTime(types, l.wait))
 	}
 	if seed := b.number(b.root, "randomSeed", integers(-1<<31, 1<<31), -1); seed >= 0 {
 		b.set("seed", seed)
 	}
-	seconds := func(name string, least float64) time.Duration {
-		return time.Duration(b.number(phase, name, integers(least, maxSeconds), 0)) * time.Second
+}
+
+// setSinglePhase sets the load and the length of a run that has one phase.
+func (b *benchBase) setSinglePhase(phase *element, types []transactionType) {
+	l := b.readLoad(phase, types)
+	b.setLoad(l, types)
+	if !b.overridden(lengthKeys...) {
+		b.requireTime(phase)
 	}
-	if b.child(phase, "time") == nil && !b.overridden(lengthKeys...) {
+	b.setDuration(b.seconds(phase, "warmup", 0), b.seconds(phase, "time", 1), l.expected)
+}
+
+func (b *benchBase) requireTime(phase *element) {
+	if b.child(phase, "time") == nil {
 		b.failf(phase.line, "<work> has no <time>: want its duration in seconds")
 	}
-	b.setDuration(seconds("warmup", 0), seconds("time", 1), expected)
-	if strings.EqualFold(b.child(b.root, "newConnectionPerTxn").value(), "true") {
-		b.approximatef("<newConnectionPerTxn> is true, but connections cost nothing")
-	}
+}
+
+// seconds returns the value of a child that is a duration, or 0 if it is absent.
+func (b *benchBase) seconds(phase *element, name string, least float64) time.Duration {
+	return time.Duration(b.number(phase, name, integers(least, maxSeconds), 0)) * time.Second
 }

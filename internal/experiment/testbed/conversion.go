@@ -114,7 +114,7 @@ func (b bounds) String() string {
 // The settings of each group below only make sense together. If the user gives one of them, the file sets none.
 var (
 	mixKeys    = []string{"mix", "read", "update", "rmw", "insert", "scan", "workload-param.delete", "workload-param.read-for-update"}
-	lengthKeys = []string{"requests", "duration", "per-client"}
+	lengthKeys = []string{"requests", "duration", "per-client", "phases"}
 )
 
 // keepsMix reports whether the file's YCSB operation mix applies.
@@ -177,24 +177,41 @@ func (c *conversion) setDuration(warmup, measured time.Duration, rate float64) {
 	if c.overridden(lengthKeys...) {
 		return
 	}
-	if given := c.overrides["warmup"]; given != nil {
-		warmup = 0
-		for _, text := range given {
-			d, _ := time.ParseDuration(text) // The spec has validated it.
-			warmup = max(warmup, d)
-		}
-	} else if warmup > 0 {
+	total := c.setWarmup(warmup) + measured
+	c.set("duration", total)
+	c.allowLength(total, rate)
+}
+
+// longest returns the longest duration that the user has given for a setting, or 0.
+func (c *conversion) longest(key string) (most time.Duration) {
+	for _, text := range c.overrides[key] {
+		d, _ := time.ParseDuration(text) // The spec has validated it.
+		most = max(most, d)
+	}
+	return most
+}
+
+// setWarmup sets the warm-up, unless the user has or it is 0, and returns the one that applies.
+func (c *conversion) setWarmup(warmup time.Duration) time.Duration {
+	if c.overridden("warmup") {
+		return c.longest("warmup")
+	}
+	if warmup > 0 {
 		c.set("warmup", warmup)
 	}
-	c.set("duration", warmup+measured)
+	return warmup
+}
+
+// allowLength marks a long run, and raises the limit on its virtual time.
+func (c *conversion) allowLength(total time.Duration, rate float64) {
 	if given := c.largest("rate"); given > 0 {
 		rate = given
 	} else if c.overridden("think", "network", "regions") {
 		rate = 0 // the estimate does not apply
 	}
-	c.Long = rate*(warmup+measured).Seconds() >= longRequests
-	if warmup+measured > time.Hour {
-		c.set("max-virtual-time", warmup+measured)
+	c.Long = rate*total.Seconds() >= longRequests
+	if total > time.Hour {
+		c.set("max-virtual-time", total)
 	}
 }
 

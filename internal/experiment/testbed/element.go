@@ -15,7 +15,7 @@ type element struct {
 	attrs    map[string]string
 	text     []byte
 	children []*element
-	used     bool
+	used     bool // its value has been read, or it is a <work> that is simulated
 	// superseded is set if a sibling of the same name applies instead.
 	superseded bool
 }

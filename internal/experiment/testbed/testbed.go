@@ -42,6 +42,7 @@
 //	  randomSeed, retries                              seed, max-attempts
 //	  weights                                          transactions, or classes for YCSB
 //	  warmup, time                                     warmup; duration is their sum
+//	  several enabled work elements                    phases, named work-1 and so on by their position
 //	  preExecutionWait, postExecutionWait              terminals=standard, or else think
 package testbed
 

@@ -77,7 +77,7 @@ var otherBenchmarks = []struct{ name, transaction string }{
 	{"Wikipedia", "GetPageAnonymous"},
 }
 
-// transactionType is a <transactiontype> with its weight in the simulated phase.
+// transactionType is a <transactiontype> with its weight in a phase.
 type transactionType struct {
 	index         int // in benchmark.transactions
 	weight        float64
@@ -198,11 +198,23 @@ func (b *benchBase) truncateWeights(types []transactionType, sum float64) {
 	}
 }
 
-// setWorkload sets the benchmark, its size and its mix. It reports false if the user has chosen another workload.
-func (b *benchBase) setWorkload(types []transactionType) bool {
-	if chosen := b.overrides["workload"]; chosen != nil && !slices.Contains(chosen, b.benchmark.name) {
-		b.approximatef("the file's workload settings do not apply to the workload %s", strings.Join(chosen, ", "))
-		return false
+// running returns the transactions whose weight is above 0.
+func running(types []transactionType) []transactionType {
+	return slices.DeleteFunc(slices.Clone(types), func(t transactionType) bool { return t.weight == 0 })
+}
+
+// keepsWorkload reports whether the file's benchmark is the workload, which the user can replace.
+func (b *benchBase) keepsWorkload() bool {
+	return !b.overridden("workload") || slices.Contains(b.overrides["workload"], b.benchmark.name)
+}
+
+func (b *benchBase) runsTPCC() bool { return b.keepsWorkload() && b.benchmark.name == "tpcc" }
+
+// setWorkload sets the benchmark, its size and its mix.
+func (b *benchBase) setWorkload(types []transactionType) {
+	if !b.keepsWorkload() {
+		b.approximatef("the file's workload settings do not apply to the workload %s", strings.Join(b.overrides["workload"], ", "))
+		return
 	}
 	b.set("workload", b.benchmark.name)
 	switch b.benchmark.name {
@@ -217,7 +229,6 @@ func (b *benchBase) setWorkload(types []transactionType) bool {
 	default:
 		b.setYCSB(types)
 	}
-	return true
 }
 
 // setTransactions selects BenchBase's implementation of the transactions, and their weights.
@@ -281,17 +292,16 @@ func (b *benchBase) meanWait(types []transactionType) time.Duration {
 	return time.Duration(total / weights * 1e6).Round(time.Microsecond)
 }
 
-// setWaits converts the waits of TPC-C's terminals. The one before a transaction is constant, and the one after it
+func hasStandardWaits(types []transactionType) bool {
+	return !slices.ContainsFunc(types, func(t transactionType) bool { return standardWaits[t.index] != [2]float64{t.before, t.after} })
+}
+
+// thinkTime converts the waits of TPC-C's terminals. The one before a transaction is constant, and the one after it
 // is exponentially distributed.
-func (b *benchBase) setWaits(types []transactionType, mean time.Duration) {
-	switch {
-	case !slices.ContainsFunc(types, func(t transactionType) bool { return standardWaits[t.index] != [2]float64{t.before, t.after} }):
-		b.set("workload-param.terminals", "standard")
-		return
-	case slices.ContainsFunc(types, func(t transactionType) bool { return t.after > 0 }):
-		b.set("think", "exp:"+format(mean))
-	default:
-		b.set("think", mean)
-	}
+func (b *benchBase) thinkTime(types []transactionType, mean time.Duration) string {
 	b.approximatef("the waits before and after transactions become one think time for all types, with their weighted mean")
+	if slices.ContainsFunc(types, func(t transactionType) bool { return t.after > 0 }) {
+		return "exp:" + format(mean)
+	}
+	return format(mean)
 }

@@ -129,8 +129,7 @@ var harmlessElements = []string{
 }
 
 // unreadElements counts the values below an element that were not read, and returns those that are not understood.
-// phase is the <work> that is simulated.
-func (b *benchBase) unreadElements(parent, phase *element) (unknown []string) {
+func (b *benchBase) unreadElements(parent *element) (unknown []string) {
 	for _, e := range parent.children {
 		var below []string
 		switch {
@@ -142,19 +141,20 @@ func (b *benchBase) unreadElements(parent, phase *element) (unknown []string) {
 			}
 			continue
 		case len(e.children) > 0:
-			below = b.unreadElements(e, phase)
+			below = b.unreadElements(e)
 		case !e.used:
 			b.Ignored, b.IgnoredNames = b.Ignored+1, append(b.IgnoredNames, "<"+e.name+">")
 			below = []string{"<" + e.spelling + ">"}
 		}
-		otherPhase := e.name == "work" && parent.name == "works" && e != phase
+		isPhase := e.name == "work" && parent.name == "works"
+		otherPhase := isPhase && !e.used
 		otherBenchmark := e.attrs["bench"] != "" && e.attrs["bench"] != b.benchmark.name
 		if otherPhase || otherBenchmark || e.superseded || parent == b.root && slices.Contains(harmlessElements, e.name) {
 			continue
 		}
 		unknown = append(unknown, below...)
 		for _, attribute := range slices.Sorted(maps.Keys(e.attrs)) {
-			if attribute != "bench" && (attribute != "arrival" || e != phase) {
+			if attribute != "bench" && (attribute != "arrival" || !isPhase) {
 				unknown = append(unknown, "<"+e.spelling+" "+attribute+">")
 			}
 		}
