@@ -4,6 +4,7 @@ package sim_test
 
 import (
 	"fmt"
+	"math"
 	"testing"
 
 	"interleave/sim/spec"
@@ -46,6 +47,36 @@ func TestBenchBaseCapacityFollowsTheDefaultCosts(t *testing.T) {
 			if !isOpenLoop(1.2) || isOpenLoop(1.9) {
 				t.Errorf("%s, %d terminals: the estimate is not within 80%% to 127%% of the throughput, %.0f/s", transaction, terminals, capacity)
 			}
+		}
+	}
+}
+
+// Each phase runs at its rate, in an open loop and also in the closed one that an unlimited phase calls for.
+func TestBenchBasePhasesHaveTheirRatesAndWeights(t *testing.T) {
+	const config = `<parameters><type>POSTGRES</type><terminals>8</terminals><works>
+		<work><warmup>1</warmup><time>4</time><rate>200</rate><weights>100,0</weights></work>
+		<work><time>2</time><rate>600</rate><weights>0,100</weights></work>
+		<work><time>1</time><rate>%s</rate><weights>100,0</weights><active_terminals>1</active_terminals></work></works>
+		<transactiontypes><transactiontype><name>ReadRecord</name></transactiontype>
+		<transactiontype><name>InsertRecord</name></transactiontype></transactiontypes></parameters>`
+	for _, last := range []string{"100", "unlimited"} {
+		s := spec.New()
+		if err := s.Load("ycsb.xml", fmt.Appendf(nil, config, last)); err != nil {
+			t.Fatal(err)
+		}
+		runs, err := s.Expand()
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := runOne(t, runs[0])
+		if len(r.Phases) != 3 || (runs[0].Rate == 0) != (last == "unlimited") {
+			t.Fatalf("last rate %s: %d phases at the rate %v", last, len(r.Phases), runs[0].Rate)
+		}
+		// Each count has a standard deviation of at most 3.6%.
+		near := func(got, want float64) bool { return math.Abs(got/want-1) < 0.12 }
+		first, second, inserts := r.Phases[0].Throughput.Mean, r.Phases[1].Throughput.Mean, float64(r.Classes[1].Committed)
+		if !near(first, 200) || !near(second, 600) || !near(inserts, 1200) {
+			t.Errorf("last rate %s: %.0f/s and %.0f/s, with %.0f inserts: want 200/s and 600/s, with 1,200", last, first, second, inserts)
 		}
 	}
 }

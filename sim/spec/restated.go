@@ -77,6 +77,10 @@ func (r *Run) hasValue(key, value string) (uses, equal bool) {
 	if err != nil || f.About || !f.usedIn(r) && !r.fixes(key) {
 		return false, false
 	}
+	// No one value of the load is in effect throughout the phases, and they make any value of extend read as none.
+	if r.HasPhases() && (key == "extend" || slices.Contains(loadOfPhase, key)) {
+		return true, false
+	}
 	restated := r.Clone()
 	return true, f.set(&restated, value) == nil && f.get(&restated) == f.get(r)
 }

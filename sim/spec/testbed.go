@@ -145,7 +145,11 @@ func (s *Spec) noteConversion(name string, config *testbed.Config) error {
 	s.notes.addf("%v", summary)
 	s.converted = testbed.Origin{Summary: summary.String(), Long: config.Long}
 	if config.Long {
-		s.notes.addf("%s: the file asks for a long run; %v gives a quicker estimate", name, message.SettingValue("requests", "20000"))
+		shorter := message.SettingValue("requests", "20000")
+		if config.HasPhases { // A number of requests would leave out all but the first.
+			shorter = message.Sprintf("a shorter %v", message.Setting("duration"))
+		}
+		s.notes.addf("%s: the file asks for a long run; %v gives a quicker estimate", name, shorter)
 	}
 	if config.ManyClients > 0 {
 		s.notes.addf("%s: with %v, the default warm-up for %d clients takes long to simulate; add %v, and fewer %v if the result is unstable",

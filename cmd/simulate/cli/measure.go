@@ -142,6 +142,7 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	if err := cmp.Or(cmd.output.resolve(), checkDataDir(cmd.dataDir)); err != nil {
 		return nil, err
 	}
+	cmd.settings.steady = true
 	s, runs, err := cmd.settings.expand(cmd.env, func(s *spec.Spec) ([]spec.Run, error) { return measure.Expand(s, cmd.listen == "") })
 	if err != nil {
 		return nil, err

@@ -30,6 +30,7 @@ type settingsFlags struct {
 	given    []setting
 	command  *cobra.Command
 	text     []byte // the contents of file, which load reads only once because it may be a pipe
+	steady   bool   // the command cannot run the phases of a testbed's configuration
 
 	inputs *inputFiles // If it is set, the files that flags name are read through it.
 
@@ -134,7 +135,12 @@ func (s *settingsFlags) load(stdin io.Reader) (*spec.Spec, error) {
 			if err := s.applyFlags(merged); err != nil {
 				return nil, err
 			}
-			if err := merged.Load(s.file, data); err != nil {
+			file, err := testbed.Open(s.file, data)
+			if err != nil {
+				return nil, bad(err)
+			}
+			file.Steady = s.steady
+			if err := merged.LoadTestbed(file); err != nil {
 				return nil, bad(err)
 			}
 			return merged, nil

@@ -82,3 +82,22 @@ func TestRowsOfAHeaderAreConvertedSeparately(t *testing.T) {
 	}
 	run("verify", dir)
 }
+
+// Whatever cannot run the phases of a BenchBase configuration runs its first one, and says so.
+func TestBenchBasePhasesGiveWayToASteadyLoad(t *testing.T) {
+	const config = `<parameters><terminals>2</terminals><works><work><time>600</time><rate>unlimited</rate><weights>100</weights></work>
+<work><time>600</time><rate>10</rate><weights>100</weights></work></works>
+<transactiontypes><transactiontype><name>SendPayment</name></transactiontype></transactiontypes></parameters>`
+	for args, want := range map[string]string{
+		"run --print-spec":                "a shorter --duration gives a quicker estimate",
+		"run --print-spec --extend none":  "work-2:10m:think=",
+		"run --print-spec --rate 0":       `"work-2:10m"`,
+		"run --print-spec --extend both":  "with --extend both, the file's phases do not apply",
+		"run --print-spec --clients peak": "with --clients peak, the file's phases do not apply",
+	} {
+		out, errs, code := command(sim.Run, config, strings.Fields(args+" --spec -")...)
+		if code != 0 || !strings.Contains(out+errs, want) || strings.Contains(out, "work-2") == strings.Contains(want, "do not apply") {
+			t.Errorf("%s: exit code %d, want %q:\n%s%s", args, code, want, out, errs)
+		}
+	}
+}

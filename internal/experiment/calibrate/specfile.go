@@ -249,8 +249,9 @@ func commonLength(rows []*row, n *notes) (length Settings) {
 	var differ, long, timed bool
 	for _, r := range rows {
 		counted := r.spec.Texts(requestsName) != nil
-		// A shorter run could end before its faults.
-		if r.flags.has(requestsName) || r.flags.has("duration") || r.flags.has("per-client") || !counted && r.runs[0].HasFaults() {
+		// A shorter run could end before its faults, or would lack its phases.
+		needsItsTime := !counted && r.runs[0].HasFaults() || r.runs[0].HasPhases()
+		if r.flags.has(requestsName) || r.flags.has("duration") || r.flags.has("per-client") || needsItsTime {
 			return nil
 		}
 		most, differ = max(most, r.runs[0].Requests), differ || r.runs[0].Requests != rows[0].runs[0].Requests

@@ -17,6 +17,7 @@ type conversion struct {
 	Config
 	file      string
 	overrides Overrides
+	steady    bool // see File.Steady
 	err       error
 }
 

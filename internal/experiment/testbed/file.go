@@ -12,6 +12,8 @@ import (
 // File is a configuration that can be converted many times. It is immutable.
 type File struct {
 	Name string // errors begin with it
+	// Steady restricts the conversion to the first phase, for a command that cannot run phases. Set it before any other use.
+	Steady bool
 
 	xml   string
 	edits []Setting // of its elements
@@ -47,7 +49,7 @@ func openHeader(name string, directives []directive) (*File, error) {
 
 // Convert returns the file's settings, except for those that are in overrides.
 func (f *File) Convert(overrides Overrides) (*Config, error) {
-	c := &conversion{file: f.Name, overrides: overrides}
+	c := &conversion{file: f.Name, overrides: overrides, steady: f.Steady}
 	if f.source != nil {
 		convertHeader(c, f.source.clone())
 	} else {
@@ -95,7 +97,7 @@ func (f *File) Edit(edits []Setting) (*File, error) {
 		return f, nil
 	}
 	if f.source == nil {
-		return &File{Name: f.Name, xml: f.xml, edits: slices.Concat(f.edits, edits)}, nil
+		return &File{Name: f.Name, Steady: f.Steady, xml: f.xml, edits: slices.Concat(f.edits, edits)}, nil
 	}
 	directives := slices.Clone(f.directives)
 	for _, e := range edits {

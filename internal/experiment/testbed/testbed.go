@@ -115,6 +115,8 @@ type Config struct {
 	IgnoredNames []string
 	// Long reports whether the file asks for so many requests that the run may take minutes to simulate.
 	Long bool
+	// HasPhases reports whether the settings include phases.
+	HasPhases bool
 	// ManyClients is the number of clients if it makes the default warm-up of a run with --requests slow, or 0.
 	ManyClients int64
 }
@@ -141,6 +143,7 @@ func (c *Config) Merge(other *Config) {
 		c.approximatef("%v", m)
 	}
 	c.Long, c.ManyClients = c.Long || other.Long, max(c.ManyClients, other.ManyClients)
+	c.HasPhases = c.HasPhases || other.HasPhases
 }
 
 // Setting is a value for one setting of a spec.

@@ -15,6 +15,9 @@ import (
 
 const maxPhases = 1000
 
+// excludePhases has the settings that give the run another length, or that need a steady load.
+const excludePhases = "phases requests per-client precision extend=warmup extend=both clients=peak dedicated-clients retry-buffer"
+
 // work is a phase of the file.
 type work struct {
 	load
@@ -42,17 +45,28 @@ func (b *benchBase) readWorks(types []transactionType) []work {
 	if len(works) < 2 || b.err != nil {
 		return nil
 	}
-	for _, key := range []string{"phases", "requests", "per-client"} {
-		if b.overridden(key) {
-			b.approximatef("%v replaces the file's phases, and only the settings of phase %d apply", message.Setting(key), works[0].number)
+	for _, flag := range strings.Fields(excludePhases) {
+		key, value, _ := strings.Cut(flag, "=")
+		if b.overridden(key) && (value == "" || slices.Contains(b.overrides[key], value)) {
+			b.approximatef("with %v, the file's phases do not apply, apart from the settings of phase %d", message.SettingValue(key, value), works[0].number)
 			return nil
 		}
+	}
+	if b.steady {
+		b.approximatef("this command needs a steady load, so only phase %d runs", works[0].number)
+		return nil
 	}
 	if len(works) > maxPhases {
 		b.failf(0, "%d phases are enabled: want at most %d", len(works), maxPhases)
 	}
 	for i := range works {
 		b.readWork(&works[i], types)
+	}
+	if b.err == nil && b.overridden("duration") {
+		shortest := slices.MinFunc(works, func(a, b work) int { return cmp.Compare(a.time, b.time) })
+		if scale(shortest.time, combine(works).time, b.longest("duration")-b.longest("warmup")) <= time.Millisecond {
+			b.failf(0, "%v is too short for phase %d: want over 1ms for each", message.Setting("duration"), shortest.number)
+		}
 	}
 	if reason := b.err; reason != nil { // The conversion of the first phase alone finds any error in it again.
 		b.err, b.Approximations = nil, b.Approximations[:notes]
@@ -122,13 +136,19 @@ func (b *benchBase) setPhases(works []work) {
 		elapsed += w.time
 		end := total
 		if elapsed < run.time {
-			end = warmup + time.Duration(float64(total-warmup)*float64(elapsed)/float64(run.time)).Round(time.Microsecond)
+			end = warmup + scale(elapsed, run.time, total-warmup)
 		}
 		changes := strings.Join(append(b.loadChanges(w, run), b.weightChanges(w, run)...), ",")
 		texts = append(texts, strings.TrimSuffix(fmt.Sprintf("work-%d:%s:%s", w.number, format(end-begin), changes), ":"))
 		begin = end
 	}
 	b.set("phases", strings.Join(texts, ";"))
+	b.HasPhases = true
+}
+
+// scale returns the same share of length that part is of whole.
+func scale(part, whole, length time.Duration) time.Duration {
+	return time.Duration(float64(length) * float64(part) / float64(whole)).Round(time.Microsecond)
 }
 
 func (b *benchBase) weightChanges(w, run work) (changes []string) {
@@ -154,7 +174,7 @@ func (b *benchBase) loadChanges(w, run work) (changes []string) {
 		changes = append(changes, "rate="+format(w.rate))
 	case !open && w.rate > 0:
 		b.approximatef("a run cannot switch between an open and a closed loop, so each <rate> becomes a think time, " +
-			"which gives less than that rate if requests conflict or queue")
+			"which gives about that rate, or less if requests conflict or queue")
 		// By Little's law, a terminal's cycle takes terminals/rate, of which the request itself is a part.
 		seconds := max(0, w.terminals/w.rate-1/mixRate(running(w.types), b.benchmark.terminalRates))
 		if think := time.Duration(seconds*1e6) * time.Microsecond; think > 0 {

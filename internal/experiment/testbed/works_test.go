@@ -2,6 +2,7 @@ package testbed
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -73,8 +74,10 @@ func TestFlagsOverridePhases(t *testing.T) {
 		{Overrides{"rate": {"9"}}, "work-1:12s;work-2:30s:weight.new-order=10", "every phase has 8 terminals"},
 		{Overrides{"rate": {"0"}, "clients": {"3"}, "workload-param.transactions": {"payment=1"}}, "work-1:12s;work-2:30s", ""},
 		{Overrides{"workload": {"bank"}}, "work-1:12s;work-2:30s:rate=80", "do not apply to the workload bank"},
-		{Overrides{"requests": {"100"}}, "", "--requests replaces the file's phases"},
-		{Overrides{"phases": {"a:1s"}}, "", "--phases replaces the file's phases"},
+		{Overrides{"requests": {"100"}}, "", "--requests, the file's phases do not apply"},
+		{Overrides{"clients": {"peak"}}, "", "--clients peak, the file's phases do not apply"},
+		{Overrides{"duration": {"3ms"}}, "", "--duration is too short for phase 1"},
+		{Overrides{"phases": {"a:1s"}}, "", "--phases, the file's phases do not apply"},
 	} {
 		config, err := read([]byte(text), c.flags)
 		if err != nil {
@@ -85,8 +88,20 @@ func TestFlagsOverridePhases(t *testing.T) {
 			got[s.Key] = s.Value
 		}
 		notes := strings.Join(message.Strings(config.Approximations), "\n")
-		if got["phases"] != c.phases || got["duration"] != "" || !strings.Contains(notes, c.note) {
+		if got["phases"] != c.phases || got["duration"] != "" && got["phases"] != "" || !strings.Contains(notes, c.note) {
 			t.Errorf("%v gives %v, with the notes\n%s\nwant the phases %q, no duration, and the note %q", c.flags, got, notes, c.phases, c.note)
 		}
+	}
+}
+
+func TestSteadyFileHasItsFirstPhase(t *testing.T) {
+	file, err := Open("f", []byte(withWorks(workXML(5, "80", "10,90"))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	file.Steady = true
+	config, err := file.Convert(nil)
+	if err != nil || config.HasPhases || !slices.Contains(config.Settings, Setting{"duration", "12s"}) {
+		t.Errorf("got %v (%v): want the 12 s of the first phase", config, err)
 	}
 }
