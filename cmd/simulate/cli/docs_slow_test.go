@@ -22,7 +22,7 @@ func TestDocumentedCommands(t *testing.T) { runPages(t, false) }
 
 // hasExperiments reports whether a page derives published figures, or has a command that it marks as slow.
 func hasExperiments(page, text string) bool {
-	return page == galleryPage || strings.HasPrefix(page, "docs/evidence/") || strings.Contains(text, "  # slow\n")
+	return slices.Contains(galleryPages, page) || strings.HasPrefix(page, "docs/evidence/") || strings.Contains(text, "  # slow\n")
 }
 
 // runPages runs either the pages with experiments or the others.
@@ -46,8 +46,8 @@ func runPages(t *testing.T, experiments bool) {
 		if hasExperiments(page, text) != experiments {
 			continue
 		}
-		if page == galleryPage {
-			examples = append(examples, gallery)
+		if copies, ok := gallery[page]; ok {
+			examples = append(examples, copies)
 		}
 		t.Run(strings.TrimPrefix(page, "docs/"), func(t *testing.T) { runPage(t, page, text, examples) })
 	}
@@ -56,9 +56,9 @@ func runPages(t *testing.T, experiments bool) {
 	}
 }
 
-const galleryPage = "docs/guides/experiments.md"
+var galleryPages = []string{"docs/guides/experiments.md", "docs/guides/paper.md"}
 
-// galleryFigures maps each picture of galleryPage to the file that its command writes.
+// galleryFigures maps each picture of galleryPages to the file that its command writes.
 var galleryFigures = map[string]string{
 	"gallery-map.svg":         "map/figures/map.svg",
 	"gallery-warehouses.svg":  "warehouses/figures/throughput.svg",
@@ -70,25 +70,30 @@ var galleryFigures = map[string]string{
 	"gallery-speed-up.svg":    "speed-up/figures/throughput-zipfian-keys.svg",
 	"gallery-cdf.svg":         "cdf/figures/latency-cdf.svg",
 	"gallery-panels.svg":      "panels/figures/throughput-zipfian-keys.svg",
+	"gallery-phases.svg":      "sale/figures/over-time-phases.svg",
 }
 
-// copyGallery returns a block that copies the figures of galleryPage to docs/images, where runPage compares them with
-// the committed pictures. Since the block names the figures' directories, their runs are not shortened.
-func copyGallery(t *testing.T) consoleExample {
+// copyGallery returns a block for each of galleryPages that copies its figures to docs/images, where runPage compares them
+// with the committed pictures. Since the block names the figures' directories, their runs are not shortened.
+func copyGallery(t *testing.T) map[string]consoleExample {
 	t.Helper()
-	pictures := regexp.MustCompile(`\]\(\.\./images/([^)]+)\)`).FindAllStringSubmatch(readPage(t, galleryPage), -1)
-	if len(pictures) != len(galleryFigures) {
-		t.Errorf("%s has %d pictures, but galleryFigures has %d", galleryPage, len(pictures), len(galleryFigures))
-	}
-	var commands strings.Builder
-	for _, m := range pictures {
-		figure, ok := galleryFigures[m[1]]
-		if !ok {
-			t.Fatalf("%s shows %s, which is not in galleryFigures", galleryPage, m[1])
+	blocks, shown := map[string]consoleExample{}, 0
+	for _, page := range galleryPages {
+		var commands strings.Builder
+		for _, m := range regexp.MustCompile(`\]\(\.\./images/([^)]+)\)`).FindAllStringSubmatch(readPage(t, page), -1) {
+			figure, ok := galleryFigures[m[1]]
+			if !ok {
+				t.Fatalf("%s shows %s, which is not in galleryFigures", page, m[1])
+			}
+			fmt.Fprintf(&commands, "$ cp %s docs/images/%s\n", figure, m[1])
+			shown++
 		}
-		fmt.Fprintf(&commands, "$ cp %s docs/images/%s\n", figure, m[1])
+		blocks[page] = consoleExample{commands: commands.String()}
 	}
-	return consoleExample{commands: commands.String()}
+	if shown != len(galleryFigures) {
+		t.Errorf("%v have %d pictures, but galleryFigures has %d", galleryPages, shown, len(galleryFigures))
+	}
+	return blocks
 }
 
 func runPage(t *testing.T, page, text string, examples []consoleExample) {
