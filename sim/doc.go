@@ -1,10 +1,10 @@
 // Package sim runs one simulation and checks its result. Build the settings with package spec, and
 // then call [Run] for each spec.Run, as in the example.
 //
-// # The phases of a run
+// # The steps of a run
 //
 // Run validates the settings and calls runOn. That function creates a value of the type run, and takes it through
-// the following phases.
+// the following steps.
 //
 // Pilot. measureUncontended simulates the same workload and hardware with a single client. The
 // resulting latencies define when a request counts as starved, and when the run counts as stalled.

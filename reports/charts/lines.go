@@ -79,7 +79,7 @@ func (p *linePlot) draw() (*draw.Canvas, float64) {
 	}
 	c.Add(p.frame())
 	for _, x := range p.dividers {
-		c.Line("axis d2", p.x.At(x), top, p.x.At(x), p.y.Start)
+		c.Line("axis", p.x.At(x), top, p.x.At(x), p.y.Start)
 	}
 	if !p.hidesX {
 		height = p.x.drawBelow(c, p.y.Start, cmp.Or(p.width, draw.Width))

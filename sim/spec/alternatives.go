@@ -303,7 +303,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 
 func (s *Spec) gives(r *Run, c Change) bool {
 	switch given := s.givenFor(r); {
-	case s.SetByRows(strings.TrimSuffix(c.Setting+"."+c.Param, ".")):
+	case s.SetByRows(strings.TrimSuffix(c.Setting+"."+c.Param, ".")), c.Setting != "param" && r.phases.all(c.Name()):
 		return true
 	case c.Setting == "param":
 		return given.hasProtocolParam(c.Param)

@@ -41,7 +41,7 @@ func metadataFields() []Field {
 		metadata(Field{Name: togetherName, Kind: KindChoice, Choices: lockstepNames, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
 		metadata(rowsField()),
 		metadata(Field{Name: conditionalName, Kind: KindText, Many: true, Want: conditionalSyntax, Help: "settings of only the runs that meet conditions, unless they are given for all runs"}),
-		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf,map", help: message.Sprintf("figures that %v writes, or none; for an open loop with faults, the default includes over-time", message.Option("out"))}),
+		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf,map", help: message.Sprintf("figures that %v writes, or none; for phases, or an open loop with faults, the default includes over-time", message.Option("out"))}),
 		metadata(Field{Name: "metric", Kind: KindText, Want: "a metric such as p99", Help: "metric by which run and report rank the protocols, instead of throughput"}),
 		metadata(Field{Name: "x", Kind: KindText, Want: "a swept setting or parameter", Help: "setting or parameter on the x-axis of the charts"}),
 		metadata(Field{Name: "panels", Kind: KindText, Want: "a swept setting or parameter, or metric", Help: "setting or parameter whose values are the panels of one figure, or metric"}),

@@ -135,6 +135,10 @@ func (p *phase) workloadSettings() []Change {
 	})
 }
 
+// SetByAllPhases reports whether the run's own value of a setting or workload parameter has no effect. It is part of the
+// simulator's implementation.
+func (r *Run) SetByAllPhases(name string) bool { return r.phases.all(name) }
+
 // all reports whether there are phases, and each of them gives a setting.
 func (l *phaseList) all(setting string) bool {
 	return l.list != nil && !slices.ContainsFunc(l.list, func(p phase) bool { return p.get(setting) == "" })

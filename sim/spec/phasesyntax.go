@@ -22,7 +22,7 @@ const (
 	phasesName   = "phases"
 	phasesForm   = "NAME:DURATION:SETTING=VALUE,… for each phase, separated by semicolons, such as calm:2s;sale:2s:theta=0.99,read=0.2"
 	weightPrefix = "weight."
-	// maxPhases bounds the size of a result, which has an entry for each.
+	// maxPhases is the number of phases of a run. Its result has an entry for each.
 	maxPhases = 1000
 )
 

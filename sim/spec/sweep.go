@@ -144,7 +144,7 @@ func (w *sweep) roots() []root {
 
 // nesting lists the innermost loops of a sweep, with the fastest-varying setting last. All other
 // settings are outside them, in the order of Fields.
-var nesting = []string{"distribution", "theta", "seed", "protocol"}
+var nesting = []string{"distribution", "theta", hotSetName, "seed", "protocol"}
 
 // sweptFields returns the fields that can be swept, from the outermost loop to the innermost (see nesting). A
 // field always comes after the fields on which its requirements depend.

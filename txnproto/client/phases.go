@@ -58,8 +58,8 @@ func (c *Clients) wakeTime(id txnproto.ClientID, d time.Duration) event.Time {
 		case int(id) >= p.Clients:
 			wake = after(begins, c.startDelay(id, i+1))
 		case p.Think.Mean() > 0 && next.Think.Mean() != p.Think.Mean():
-			rest := float64(wake.Sub(begins)) * (float64(next.Think.Mean()) / float64(p.Think.Mean()))
-			wake = after(begins, time.Duration(min(float64(rest), float64(rng.LongestParam))))
+			rest := float64(float64(wake.Sub(begins)) * (float64(next.Think.Mean()) / float64(p.Think.Mean())))
+			wake = after(begins, time.Duration(min(rest, float64(rng.LongestParam))))
 		}
 	}
 }

@@ -94,6 +94,17 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 		inPilot := &runresult.Starvation{Threshold: &runresult.Threshold{UncontendedNS: 1e6}}
 		r.Classes = append(r.Classes, reports.Class{Name: "rare", Starvation: inPilot})
 	}},
+	caveat.PhaseBacklog: {flaw: func(r *reports.Result) {
+		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "sale"}, ToNS: r.WindowNS, Backlog: &runresult.PhaseBacklog{After: 900, LastsNS: 1e9, Drained: true}}}
+	}},
+	caveat.PhaseChange: {flaw: func(r *reports.Result) {
+		endsIn(runresult.Draining)(r)
+		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "calm"}, ToNS: 1e9}, {Class: reports.Class{Name: "sale"}, FromNS: 1e9, ToNS: 2e9}}
+	}},
+	caveat.OwnHotSets: {flaw: func(r *reports.Result) {
+		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "moving"}, ToNS: r.WindowNS, Settings: map[string]string{"distribution": "moving-hotspot"}}}
+		r.Version = "0.10.0"
+	}},
 	caveat.Unsteady:        {flaw: transient},
 	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
 	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakRising }},

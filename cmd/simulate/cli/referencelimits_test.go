@@ -18,6 +18,7 @@ var limitSections = []struct {
 }{
 	{"Settings", []string{
 		"workloads/mix.go maxClasses",
+		"sim/spec/phasesyntax.go maxPhases",
 		"sim/rng/dist.go MaxSigma",
 		"internal/base/zones/matrix.go MaxZones",
 		"internal/engine/fault/plan.go maxTerms",

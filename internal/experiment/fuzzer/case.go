@@ -52,17 +52,45 @@ func fieldNamed(name string) (spec.Field, bool) {
 // Run returns the case as the command line would build it. It fails if the settings are refused,
 // or if a correct protocol could fail the run's checks.
 func (c Case) Run() (spec.Run, error) {
+	var length []setting
+	if _, counted := c.get("requests"); !counted {
+		length = []setting{{name: "duration", value: "1s"}} // replaced once the timeouts are known
+	}
+	r, err := c.expand(length...)
+	if err != nil {
+		return r, err
+	}
+	timeouts := r.Timeouts()
+	if length != nil {
+		r.Duration = cmp.Or(c.length, c.duration(timeouts))
+	}
+	if c.phases != nil {
+		if r, err = c.expand(c.phasesOver(r.Duration)); err != nil {
+			return r, err
+		}
+	}
+	jumps := slices.DeleteFunc(slices.Clone(c.plan), func(f fault.Fault) bool { return f.Kind != fault.ClockJump })
+	if jumps.Lag() >= timeouts.ClockMargin() {
+		return r, fmt.Errorf("the clock jumps %v make leases unsafe", jumps)
+	}
+	if bound, ok := r.ClockBound(); ok && r.ClockSkew+jumps.Lag() > bound {
+		return r, fmt.Errorf("clocks can be off by %s, but %s assumes at most %s", units.Duration(r.ClockSkew+jumps.Lag()), r.Protocol, units.Duration(bound))
+	}
+	if c.plan.HasFailures() && r.Bandwidth > 0 && event.TransferTime(largestReply(&r), r.Bandwidth) > timeouts.RPC {
+		return r, fmt.Errorf("at %d bytes/s, the reply to a scan can outlast the RPC timeout", r.Bandwidth)
+	}
+	return r, checkSound(&r)
+}
+
+// expand returns the run that has the settings of c, and those that determine its length.
+func (c Case) expand(length ...setting) (spec.Run, error) {
 	s := spec.New()
-	all := append([]setting{{name: "warmup", value: "0s"}, {name: "seed", value: fmt.Sprint(uint64(c.seed))}}, c.settings...)
+	all := slices.Concat([]setting{{name: "warmup", value: "0s"}, {name: "seed", value: fmt.Sprint(uint64(c.seed))}}, c.settings, length)
 	if _, ok := c.get("replication"); !ok { // naming it keeps SQL workloads off their single-server defaults
 		all = append(all, setting{name: "replication", value: "raft"})
 	}
 	if len(c.plan) > 0 {
 		all = append(all, setting{name: "fault", value: c.plan.String()})
-	}
-	_, counted := c.get("requests")
-	if !counted {
-		all = append(all, setting{name: "duration", value: "1s"}) // replaced once the timeouts are known
 	}
 	for _, x := range all {
 		if f, _ := fieldNamed(x.name); f.Group == timeoutGroup && x.name != "fault" && !c.plan.HasFailures() {
@@ -76,25 +104,7 @@ func (c Case) Run() (spec.Run, error) {
 	if err != nil {
 		return spec.Run{}, err
 	}
-	r := runs[0] // the default of distribution makes two
-	timeouts := r.Timeouts()
-	if !counted {
-		r.Duration = cmp.Or(c.length, c.duration(timeouts))
-	}
-	if err := c.setPhases(&r); err != nil {
-		return r, err
-	}
-	jumps := slices.DeleteFunc(slices.Clone(c.plan), func(f fault.Fault) bool { return f.Kind != fault.ClockJump })
-	if jumps.Lag() >= timeouts.ClockMargin() {
-		return r, fmt.Errorf("the clock jumps %v make leases unsafe", jumps)
-	}
-	if bound, ok := r.ClockBound(); ok && r.ClockSkew+jumps.Lag() > bound {
-		return r, fmt.Errorf("clocks can be off by %s, but %s assumes at most %s", units.Duration(r.ClockSkew+jumps.Lag()), r.Protocol, units.Duration(bound))
-	}
-	if c.plan.HasFailures() && r.Bandwidth > 0 && event.TransferTime(largestReply(&r), r.Bandwidth) > timeouts.RPC {
-		return r, fmt.Errorf("at %d bytes/s, the reply to a scan can outlast the RPC timeout", r.Bandwidth)
-	}
-	return r, checkSound(&r)
+	return runs[0], nil // the default of distribution makes two
 }
 
 // largestReply is the size of the reply to YCSB's longest scan, by default.

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
-	"interleave/sim/spec"
 )
 
 // phaseOdds is the number of cases among which one has phases.
@@ -65,19 +64,12 @@ func (d *drawer) drawPhaseChange() string {
 	}
 }
 
-// setPhases divides the duration of r equally among the phases of c.
-func (c Case) setPhases(r *spec.Run) error {
-	if c.phases == nil {
-		return nil
-	}
-	length := max(r.Duration/time.Duration(len(c.phases)), time.Millisecond).Round(time.Millisecond)
+// phasesOver returns the setting that divides a duration equally among the phases of c.
+func (c Case) phasesOver(d time.Duration) setting {
+	length := max(d/time.Duration(len(c.phases)), time.Millisecond).Round(time.Millisecond)
 	var texts []string
 	for i, settings := range c.phases {
 		texts = append(texts, fmt.Sprintf("p%d:%s:%s", i+1, units.Duration(length), settings))
 	}
-	r.Duration = length * time.Duration(len(c.phases))
-	if err := r.Set("phases", strings.Join(texts, ";")); err != nil {
-		return err
-	}
-	return r.Validate()
+	return setting{name: "phases", value: strings.Join(texts, ";")}
 }

@@ -49,6 +49,8 @@ func NewLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition) ([]*
 			return nil, exit.Badf("until: cannot be used with clients peak, which is a search too: want only one of them; subject-to bounds a peak")
 		case unloaded.DedicatedClients && unloaded.Rate == 0:
 			return nil, exit.Badf("until: cannot be used with dedicated clients, whose mix of commits changes with the load: want a sweep of clients instead")
+		case unloaded.SetByAllPhases(l.setting):
+			return nil, exit.Badf("until: every phase sets %s, so the search cannot change it: want a phase that leaves it out", l.setting)
 		case starts[key]:
 			return nil, exit.Badf("until: %s has several values: want one starting value for the search", l.setting)
 		default:

@@ -18,7 +18,7 @@ import (
 const (
 	columnVerdict   = "verdict"    // the run's verdict; exclude runs other than "ok" from analysis
 	columnKind      = "kind"       // what the row describes: one run, or an aggregate over seeds
-	columnClass     = "class"      // a transaction class, "all", a client zone such as "zone:tokyo", or a locality such as "multi-home"
+	columnClass     = "class"      // a transaction class, "all", a client zone such as "zone:tokyo", a phase such as "phase:sale", or a locality such as "multi-home"
 	columnMetric    = "metric"     // the name of the metric
 	columnValue     = "value"      // its value; times are in nanoseconds, and shares range from 0 to 1
 	columnHalfWidth = "half_width" // the half-width of its 95% confidence interval; empty if there is none

@@ -61,7 +61,7 @@ func (r *phaseRanking) table(name func(*rank.Variant) string) answer.Table {
 	const maxRows, maxVariants = 12, 5
 	confs := layout.Sampled(r.indexesBySkew(), max(2, maxRows/len(r.phases)))
 	phases, variants := layout.Sampled(r.phases, max(3, maxRows/len(confs))), chooseRows(r.Comparison, maxVariants)
-	t := answer.Table{Title: ranktext.MetricHeading(r.by) + " by phase", Heads: []string{"phase", "from"}, Names: 1, Prose: 1}
+	t := answer.Table{Title: ranktext.MetricHeading(r.by) + " by phase", Heads: []string{"phase", "start"}, Names: 1, Prose: 1}
 	for i := range variants {
 		head := name(&variants[i])
 		if !variants[i].Serializable() {
