@@ -26,9 +26,11 @@ func (d *drawer) drawPhases() {
 	}
 	c := d.c
 	if _, counted := c.get("requests"); counted { // Phases need a duration, in which a think time or the rate bounds the requests.
-		perSecond := d.run.Rate
+		perSecond, think := d.run.Rate, max(d.run.Think.Mean(), d.election/50)
+		if slices.ContainsFunc(dominantCosts, func(s setting) bool { return slices.Contains(c.settings, s) }) {
+			c, perSecond, think = c.without("rate"), 0, time.Second // A run that ends before its first request counts as stalled.
+		}
 		if perSecond == 0 {
-			think := max(d.run.Think.Mean(), d.election/50)
 			c, perSecond = c.with(setting{"think", "exp:" + brief(think), true}), float64(d.run.Clients)/think.Seconds()
 		}
 		c = c.without("requests")
@@ -60,7 +62,10 @@ func (d *drawer) drawPhaseChange() string {
 		w, _ := d.run.NewWorkload() // the run is valid
 		return fmt.Sprint("weight.", pick(d.random, w.Classes()), "=", pick(d.random, []int{0, 100}))
 	default:
-		return pick(d.random, phaseChanges)
+		return pick(d.random, slices.DeleteFunc(slices.Clone(phaseChanges), func(change string) bool {
+			name, _, _ := strings.Cut(change, "=")
+			return d.ordinary && ordinaryRules[name].excluded != ""
+		}))
 	}
 }
 
