@@ -182,6 +182,7 @@ func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Ma
 		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(),
 		AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
 		Policies: r.policies.Stats, AttemptTimeout: r.progress.timeouts > 0,
+		StaticHotSet: r.timetable.given.KeepsHotSet(r.driver.elapsed(), r.clients.Requests()/uint64(r.generators())),
 	}
 }
 

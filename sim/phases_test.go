@@ -10,8 +10,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -215,6 +217,37 @@ func TestMovingHotSetIsAsHotAsAFixedOne(t *testing.T) {
 					t.Errorf("%s%s%s: %.0f/s against %.0f/s with a fixed hot set", protocol, length, c.settings, moving, fixed)
 				}
 			}
+		}
+	}
+}
+
+// Under OCC at this skew, the slowest requests of the last phase are still retrying when the run ends. A calm phase lets them commit.
+func TestLatencyOfTheLastPhaseIsCutOff(t *testing.T) {
+	const phases = "protocol=occ replication=quorum distribution=zipfian theta=0.3 phases=a:400ms;c:2s:theta=1.3"
+	cut, whole := runFields(t, phases), runFields(t, phases+";d:1500ms")
+	if less, more := measured(t, cut, "phase:c", "latency_mean_ns"), measured(t, whole, "phase:c", "latency_mean_ns"); more < 1.1*less {
+		t.Fatalf("the mean is %v when it is cut off, and %v otherwise: want a bias", less, more)
+	}
+	for _, name := range []string{"mean", "p99", "max"} {
+		of := func(phase string) metric.Metric {
+			m := metric.Latency(name)
+			m.Class = metric.PhasePrefix + phase
+			return m
+		}
+		if cut.Hides(of("c")) != outcome.TooShort || cut.Hides(of("a")) != 0 || whole.Hides(of("c")) != 0 {
+			t.Errorf("%s: hidden by %v when it is cut off, by %v in the calm phase, and by %v otherwise", name, cut.Hides(of("c")), cut.Hides(of("a")), whole.Hides(of("c")))
+		}
+	}
+	if o := cut.Outcome(); o.Has(outcome.NotSteady) {
+		t.Errorf("a planned change has the outcome %v", o)
+	}
+}
+
+func TestHotSetThatNeverMovesIsNoted(t *testing.T) {
+	for every, want := range map[string]bool{"1000": true, "1s": true, "5": false, "100ms": false} {
+		r := runFields(t, "protocol=2pl replication=quorum distribution=moving-hotspot duration=300ms workload-param=every="+every)
+		if _, got := r.NoteOf(note.HotSetStatic); got != want {
+			t.Errorf("every=%s: noted %t", every, got)
 		}
 	}
 }

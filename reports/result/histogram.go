@@ -20,23 +20,26 @@ func (r *Result) LacksHistograms() bool {
 func definePercentile(p float64) Definition {
 	value := func(r *Result, k *Class) float64 {
 		// The last bucket ends above the maximum, which is known exactly.
-		return float64(min(r.latenciesOf(k).At(p), k.Latency.MaxNS))
+		committed, _ := r.Histograms(k)
+		return float64(min(committed.At(p), k.Latency.MaxNS))
 	}
 	present := func(r *Result, k *Class) bool { return k.Committed >= percentile.MinSamples(p) && !r.LacksHistograms() }
 	return Definition{Metric: metric.Percentile(p), source: ofClassIn(value).onlyIf(present)}
 }
 
-// latenciesOf returns the histogram of k. That of all requests is not stored, but merged from those of the classes.
-func (r *Result) latenciesOf(k *Class) percentile.Histogram {
+// Histograms returns the latencies of the committed requests of k, and the ages of its unfinished ones. Those of all requests
+// are not stored, but merged from those of the classes. It is part of the simulator's implementation.
+func (r *Result) Histograms(k *Class) (committed, unfinished percentile.Histogram) {
 	classes := []Class{*k}
 	if k.Name == metric.All {
 		classes = r.Classes
 	}
-	all := make([]percentile.Histogram, len(classes))
-	for i := range classes {
-		all[i], _ = percentile.Decode(classes[i].LatencyHistogram) // ReadJSON has checked it.
+	for i := range classes { // ReadJSON has checked the histograms.
+		latencies, _ := percentile.Decode(classes[i].LatencyHistogram)
+		ages, _ := percentile.Decode(classes[i].UnfinishedHistogram)
+		committed, unfinished = append(committed, latencies...), append(unfinished, ages...)
 	}
-	return percentile.Merge(all...)
+	return percentile.Merge(committed), percentile.Merge(unfinished)
 }
 
 // checkHistograms rejects a histogram that is malformed, or that contradicts the other fields of its class.

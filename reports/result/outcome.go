@@ -53,6 +53,8 @@ func (r *Result) steadiness() outcome.Outcome {
 		return outcome.NoProgress
 	case (r.Faulted() || r.backlogSymptom() != 0) && !r.Verdict.Failed(): // a fault or a phase causes trends and backlogs, so the recovery decides
 		return 0
+	case r.Unstable && r.onlyAges() && r.ChangesOverTime(): // its last phase has begun recently; see cutsOff
+		return 0
 	case r.Unstable && r.onlyAges():
 		return outcome.TooShort
 	case r.Unstable && !r.Faulted():
@@ -132,7 +134,12 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 			return outcome.FailedRequests
 		}
 		if k.Name == metric.All || k.hasLateUnfinished() || r.endsUnfinished(k) { // A class with priority can keep up while another does not.
-			return (r.Outcome() & k.hiddenBy(m, tail)).Cause()
+			if symptom := r.Outcome() & k.hiddenBy(m, tail); symptom != 0 {
+				return symptom.Cause()
+			}
+		}
+		if r.ChangesOverTime() && r.cutsOff(k, m) {
+			return outcome.TooShort
 		}
 	}
 	if !m.CountsStarved() || k == nil || r.StarvationRule() != RuleOvertaken {

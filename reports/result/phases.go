@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
+	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/stats"
 )
 
@@ -73,6 +74,24 @@ func (p Phase) leavesBacklog() bool { return p.Backlog != nil && !p.Backlog.Drai
 func (r *Result) endsUnfinished(k *Class) bool {
 	p := r.phaseOf(k.Name)
 	return p != nil && p.leavesBacklog() && k.Unfinished > 0
+}
+
+// cutsOff reports whether the latency m of a class would be noticeably higher if it included the requests that the end of the run cut
+// off, at the ages that they had reached. A steady run makes up for those with the requests that began in its warm-up, but a
+// phase does not.
+func (r *Result) cutsOff(k *Class, m metric.Metric) bool {
+	const noticeable = 1.05
+	committed, unfinished := r.Histograms(k)
+	all := percentile.Merge(committed, unfinished)
+	p, isPercentile := metric.ParsePercentile(m.Name)
+	// Requests that are old enough to raise the mean will end in the tail, even if they have not reached it yet.
+	if (!isPercentile || p > 50) && all.Mean() > noticeable*committed.Mean() {
+		return true
+	}
+	if m.Name == metric.Latency("max").Name {
+		p, isPercentile = 100, true
+	}
+	return isPercentile && float64(all.At(p)) > noticeable*float64(committed.At(p))
 }
 
 // PhaseClasses returns the measured phases as classes, named as in metric expressions and CSV: "phase:sale".

@@ -1,6 +1,12 @@
 package spec
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"interleave/internal/base/param"
+)
 
 const (
 	hotSetName      = "hot-set"
@@ -20,4 +26,16 @@ func (r *Run) OwnHotSets() bool { return r.HotSet == hotSetPerClient }
 
 func (r *Run) movesHotSet() bool {
 	return slices.Contains(r.workload().distributions(), "moving-hotspot")
+}
+
+// KeepsHotSet reports whether the shared hot set of moving-hotspot has not yet moved, after some time and some requests per
+// client. It is part of the simulator's implementation.
+func (r *Run) KeepsHotSet(elapsed time.Duration, rounds uint64) bool {
+	if !r.movesHotSet() || r.OwnHotSets() || r.ChangesOverTime() {
+		return false
+	}
+	start := r.AtStart()
+	w := start.workload()
+	every, _ := param.Parse(param.OrDuration(param.Param{Kind: param.Float}), cmp.Or(w.values["every"], w.defaultOf("every"))) // It is valid.
+	return w.values["distribution"] == "moving-hotspot" && (elapsed < every.Duration || float64(rounds) < every.Float)
 }

@@ -177,7 +177,9 @@ func (a assignments) checkPhaseLength() error {
 	}
 	var r Run
 	f, _ := fieldNamed(phasesName)
-	_ = f.set(&r, a.get(phasesName)) // The parser has validated it.
+	if _ = f.set(&r, a.get(phasesName)); !r.HasPhases() { // The parser has validated it.
+		return nil
+	}
 	for _, name := range []string{"duration", "requests", "precision", "per-client"} {
 		if v := a.get(name); a.has(name) && v != "0" && v != r.phaseDefault(name) {
 			return conflictf([]string{name, phasesName}, "%s cannot be given with %v, which make the run last %s: leave it out",
@@ -214,8 +216,6 @@ func checkPhaseLoad(r *Run, p *Phase) error {
 	gives := func(setting string) bool { return p.Settings[setting] != "" }
 	in, open := &p.Run, r.Rate > 0
 	switch {
-	case in.Peak:
-		return errors.New("clients is peak: want a number")
 	case gives("rate") && !open && in.Rate > 0:
 		return message.Errorf("rate would turn a closed loop into an open one: want %v for the other phases", message.Setting("rate"))
 	case open && in.Rate < minRate:
@@ -264,7 +264,7 @@ func checkPhaseInserts(r *Run) error {
 
 // phaseNotes returns a note on each setting that the phases make idle, and on each of their parameters that is.
 func (u usage) phaseNotes() (texts []string) {
-	if !u.given.has(phasesName) || len(u.runs) == 0 {
+	if len(u.runs) == 0 || !u.runs[0].HasPhases() {
 		return nil
 	}
 	r := &u.runs[0]

@@ -94,7 +94,7 @@ func TestPhasesAreRefusedWithTheReason(t *testing.T) {
 		"phases=a:1s:read=0.9,update=0.9":   "phase a: workload ycsb: the operation fractions",
 		"phases=a:1s;b:1s:rate=5":           "closed loop into an open one",
 		"phases=a:1s:multi-home=0.5":        "home regions",
-		"phases=a:1s:clients=peak":          "want a number",
+		"phases=a:1s:clients=peak":          "want an integer",
 		"phases=a:1s:weight.x=1":            "no mix of classes",
 
 		"classes=x:1;y:1 phases=a:1s:weight.z=1":                        `class "z" is unknown`,

@@ -20,7 +20,8 @@ import (
 
 const (
 	phasesName   = "phases"
-	phasesForm   = "NAME:DURATION:SETTING=VALUE,… for each phase, separated by semicolons, such as calm:2s;sale:2s:theta=0.99,read=0.2"
+	phasesForm   = "NAME:DURATION:SETTING=VALUE,… for each phase, separated by semicolons, such as calm:2s;sale:2s:theta=0.99,read=0.2; or none"
+	noPhases     = "none"
 	weightPrefix = "weight."
 	// maxPhases is the number of phases of a run. Its result has an entry for each.
 	maxPhases = 1000
@@ -105,7 +106,7 @@ func splitUnquoted(text, separators string) []string {
 }
 
 func parsePhases(text string) (list []phase, _ error) {
-	if text == "" {
+	if text == "" || text == noPhases {
 		return nil, nil
 	}
 	if strings.Count(text, "'")%2 == 1 {
@@ -223,6 +224,9 @@ func (pp phaseParser) setting(term string) (Change, error) {
 	case notSetting == nil:
 		var scratch Run
 		err := f.setInput(&scratch, value)
+		if name == "clients" && (err != nil || scratch.Peak) {
+			err = message.Errorf("clients is %q: want an integer from 1 to %.0f", value, f.Max)
+		}
 		return Change{Setting: name, Value: f.get(&scratch)}, err
 	default:
 		_, declared := (&Field{}).paramNamed(name, []string{value})
@@ -260,6 +264,8 @@ func (l *yamlLoader) phaseText(entry ast.Node) (string, error) {
 		key := keyOf(pairs.KeyValue())
 		value, err := l.scalar(phasesName+"."+key, pairs.Value())
 		switch {
+		case pairs.Value().Type() == ast.MappingType || pairs.Value().Type() == ast.MappingValueType:
+			return "", l.errorAt(pairs.Value(), "phases.%s is a mapping: want each setting as a key of the phase, such as weight.audit: 1 or theta: 0.9", input.Printable(key))
 		case err != nil:
 			return "", err
 		case strings.EqualFold(key, "name"):

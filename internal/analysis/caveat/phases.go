@@ -47,6 +47,13 @@ func (s Side) phaseChange() List {
 	return nil
 }
 
+// conflictsWithPhases reports whether a run with phases would refuse some advice.
+func conflictsWithPhases(advice note.Changes) bool {
+	return slices.ContainsFunc(advice.List(), func(c note.Change) bool {
+		return slices.Contains([]string{"duration", "requests", "precision", "extend", "dedicated-clients"}, c.Setting) && c.Value != ""
+	})
+}
+
 // ownHotSets returns a caveat if each client of a closed loop moved its own hot set.
 func (s Side) ownHotSets() List {
 	r := s.Runs[0]

@@ -39,6 +39,9 @@ func (s Side) recovery() List {
 func (s Side) unrecovered(runs []*result.Result) Caveat {
 	first, b := runs[0], runset.MeanBacklog(runs)
 	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(upgrade.Results(runs)), Loss: meanLoss(runs)}
+	if first.ChangesOverTime() { // The cause that it has found may not be that of the loss.
+		end.Reason, end.Loss = "", nil
+	}
 	end.KeepsUp = b != nil && float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate)
 	c := Caveat{Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
 	c.Kind = cmp.Or(map[result.Recovery]Kind{result.Collapsed: Collapsed, result.Recovered: LastingLoss, result.NoBaseline: LastingLoss}[end.Verdict], NotRecovered)

@@ -29,6 +29,9 @@ func Of(s Side) List {
 		s.phaseBacklog(), s.phaseChange(), s.ownHotSets())
 	for i := range all {
 		all[i].Side = s.Name
+		if s.Runs[0].Phases != nil && conflictsWithPhases(all[i].Advice) {
+			all[i].Advice = note.Changes{}
+		}
 	}
 	return all
 }

@@ -131,6 +131,9 @@ func (r *run) noteUnused() {
 	r.notePolicies()
 	r.result.AddNotes(r.ignoredSettings()...)
 	r.noteIgnoredPauses()
+	if r.Used.StaticHotSet {
+		r.note(note.HotSetStatic, note.Args{})
+	}
 }
 
 // noteIgnoredPauses adds a note for each think time of the workload that never took effect.

@@ -121,6 +121,7 @@ type Thread struct {
 type Used struct {
 	Policies       policies.Stats
 	AttemptTimeout bool // an attempt reached it
+	StaticHotSet   bool // the hot set was to move, but the run ended first
 
 	Checks, BatchedChecks, ListSteps, Scans, FollowerApply, LatchWaits, GarbageCollection bool
 	ClockCatchUp, RetryDiscount, Pipelining, Loopback, Priorities, Reconnaissance         bool

@@ -81,6 +81,15 @@ func (h Histogram) Count() (n uint64) {
 	return n
 }
 
+// Mean returns the mean of the values, to the precision of the buckets, or 0 if there are none.
+func (h Histogram) Mean() float64 {
+	var sum float64
+	for _, b := range h {
+		sum += float64(float64(b.Count) * float64(b.Max()))
+	}
+	return sum / float64(max(h.Count(), 1))
+}
+
 // At returns the upper end of the bucket that has the p-th percentile, or 0 if the histogram is empty.
 func (h Histogram) At(p float64) int64 {
 	rank := Rank(p, h.Count())

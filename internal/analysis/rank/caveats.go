@@ -217,7 +217,7 @@ func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
 			for _, o := range rivals {
 				for _, by := range costs {
 					own, other := NewVariant(v.PlainName, by.OfClass(group), v.Runs), NewVariant(o.PlainName, by.OfClass(group), o.Runs)
-					if other.beatsInGroup(own, 1, each) {
+					if other.beatsInGroup(own, 1, each) && other.FlatteredBy() == 0 {
 						all = append(all, own.behind(other, caveat.TradeOff, by.Metric()))
 						break
 					}

@@ -100,6 +100,9 @@ var (
 	SettingIgnored = define("setting-ignored", Ignored, func(a fields) message.Message {
 		return message.Sprintf("ignored: %v has no effect %v", message.Setting(names.Shown(a.Setting)), a.Detail)
 	})
+	HotSetStatic = define("hot-set-static", Ignored, func(fields) message.Message {
+		return message.Text("ignored: the hot set never moved, because the run is shorter than the workload parameter every")
+	})
 	ThinkTimeIgnored = define("think-time-ignored", Ignored, func(a fields) message.Message {
 		return message.Sprintf("ignored: %s has no effect %v", a.Subject, a.Detail)
 	})

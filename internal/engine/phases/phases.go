@@ -125,7 +125,7 @@ func weightsByClass(w txnproto.Workload, given []Weight) ([]float64, error) {
 	}
 	classes := w.Classes()
 	if _, ok := w.Generator(0, "probe", 0).(clienthook.Successor); !ok || len(classes) < 2 {
-		return nil, errors.New("the workload has no mix of classes whose weights could change")
+		return nil, errors.New("the workload has no mix of classes whose weights could change: want a run with at least two classes")
 	}
 	weights := make([]float64, len(classes))
 	own, hasOwn := w.(interface{ ClassWeights() []float64 })

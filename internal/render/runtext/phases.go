@@ -19,12 +19,9 @@ func PhaseSettings(p *result.Phase) string {
 	return strings.Join(terms, ", ")
 }
 
-// phasesOf describes the phases of a run for a heading, which can only count them if they are many.
+// phasesOf describes the phases of a run for a heading, which can only count them if they are many, or have many settings.
 func phasesOf(r *result.Result) string {
-	const mostListed = 6
-	if len(r.Phases) > mostListed {
-		return units.Plural(len(r.Phases), "phase")
-	}
+	const mostListed, longest = 6, 150
 	var all []string
 	for i := range r.Phases {
 		p := &r.Phases[i]
@@ -34,5 +31,8 @@ func phasesOf(r *result.Result) string {
 		}
 		all = append(all, text)
 	}
-	return "phases " + strings.Join(all, ", ")
+	if text := "phases " + strings.Join(all, ", "); len(all) <= mostListed && len(text) <= longest {
+		return text
+	}
+	return units.Plural(len(all), "phase")
 }
