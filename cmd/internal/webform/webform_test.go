@@ -71,7 +71,7 @@ func TestRules(t *testing.T) {
 		{byName["fault"].Needs, []Need{{"replication", []string{"raft"}}}},
 		{byName["crash"].Needs, []Need{{"replication", []string{"raft"}}}},
 		{byName["clock-skew"].Needs, []Need(nil)}, // CockroachDB has clocks without the setting timestamps.
-		{byName["theta"].Workloads, []string{"ycsb", "smallbank", "bank"}},
+		{byName["theta"].Workloads, []string{"ycsb", "smallbank", "bank", "retwis"}},
 		{byName["shards"].Workloads, []string(nil)},
 		{byName["read"].Replaces, []string{"mix", "update", "rmw", "insert", "scan"}},
 		{byName["scan"].Replaces, []string{"mix", "read"}},
