@@ -110,6 +110,7 @@ import "embed"
 //go:embed internal/engine/storage/*[^_]????.go internal/engine/storage/*[^t].go
 //go:embed internal/engine/topology/*[^_]????.go internal/engine/topology/*[^t].go
 //go:embed internal/engine/wrapping/*[^_]????.go internal/engine/wrapping/*[^t].go
+//go:embed internal/experiment/autoseed/*[^_]????.go internal/experiment/autoseed/*[^t].go
 //go:embed internal/experiment/eventrun/*[^_]????.go internal/experiment/eventrun/*[^t].go
 //go:embed internal/experiment/external/*[^_]????.go internal/experiment/external/*[^t].go internal/experiment/external/lib/*.cpp internal/experiment/external/lib/*.hpp internal/experiment/external/lib/*.java internal/experiment/external/lib/*.py
 //go:embed internal/experiment/footprint/*[^_]????.go

@@ -31,6 +31,7 @@ var fieldHelp = map[string]string{
 	"protocol_file":        "for a protocol in a file: the file's name and the hash of its code; since version 0.10",
 	"row":                  "with the spec key rows: the name, position and definition of the run's row; since version 0.7",
 	"conditional_settings": "with the spec key conditional: the settings and parameters that follow from the swept ones; since version 0.8",
+	"auto_seeds":           "true if the experiment had automatic seeds, so that its tests are sequential; since version 0.11",
 	"measured":             "for a run on real servers: their name and version, and the injected network delay",
 	"peak":                 "for --clients peak: the load that the search chose, what limits it, and the curve that it measured",
 	"fixed_settings":       "settings that the protocol fixes, if it is a system; spec omits them",

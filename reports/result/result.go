@@ -66,6 +66,9 @@ type Result struct {
 	// ConditionalSettings names the settings and parameters that the experiment derives from its others. Like Row, it is
 	// nil in a run's own file.
 	ConditionalSettings []string `json:"conditional_settings,omitempty"`
+	// AutoSeeds says that the experiment added seeds where the winner was open, so that its tests are sequential. Like Row, it is
+	// absent from a run's own file.
+	AutoSeeds bool `json:"auto_seeds,omitempty"`
 	// Measured is set for a run on real servers, and nil for a simulated run.
 	Measured *Measurement `json:"measured,omitempty"`
 	// Peak is nil unless a search chose the number of clients.

@@ -64,7 +64,9 @@ func (d defaults) applyProtocol(r *Run) error {
 // values returns the values to sweep for f, given the partially built run r: the explicit ones, or
 // else the default.
 func (d defaults) values(f *Field, r *Run) []string {
-	if g, ok := d.given[f.Name]; ok {
+	if g, ok := d.given[f.Name]; ok && f.Name == seedName {
+		return d.given.seeds()
+	} else if ok {
 		return g.values
 	}
 	if f.Name == "protocol" && d.protocols != nil {

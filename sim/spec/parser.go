@@ -94,6 +94,9 @@ func (p *parser) setAll(name string, texts []string, add bool) error {
 	if err := p.given.assign(name, name, values, p.source, add && f.Many); err != nil {
 		return err
 	}
+	if all := p.given[name].values; name == seedName && len(all) > 1 && slices.Contains(all, autoSeeds) {
+		return fmt.Errorf("%s: auto cannot be one of several values: want only auto, or only numbers", name)
+	}
 	if name == "protocol" {
 		protocols := p.given[name]
 		protocols.all = len(texts) == 1 && strings.EqualFold(input.Unquote(strings.TrimSpace(texts[0])), "all")

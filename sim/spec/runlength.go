@@ -34,7 +34,7 @@ func (d defaults) chooseRunLength(r *Run) {
 	}
 }
 
-func (a assignments) hasPooledSeeds() bool { return len(a["seed"].values) >= PooledSeeds }
+func (a assignments) hasPooledSeeds() bool { return len(a.seeds()) >= PooledSeeds }
 
 // checkRunLength rejects a pooled run length if no run has an automatic window.
 func (u usage) checkRunLength() error {

@@ -162,6 +162,9 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	}
 	s.conditionals = sweep.conditionals
 	runs, err := sweep.expand()
+	if err == nil {
+		err = s.checkAutoSeeds(runs)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -515,8 +515,8 @@ func measureFields() []Field {
 			Help: "limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound",
 		}, func(r *Run) *time.Duration { return &r.MaxVirtualTime }),
 		intField(Field{
-			Name: "seed", Group: groupMeasure, Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10),
-			Help: "random seed; the same spec and seed reproduce a run exactly",
+			Name: "seed", Group: groupMeasure, Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10) + ", or only auto",
+			Help: "random seed; the same spec and seed reproduce a run exactly; auto starts with 3 seeds, and uses up to 24 where the winner is open",
 		}, func(r *Run) *rng.Seed { return &r.Seed }),
 		starvationAfterField(),
 		starvationRuleField(),

@@ -40,6 +40,9 @@ func (f *Field) normalize(text string) string {
 // parseValues parses a value, a list or a range, and returns the values in canonical form.
 func (f *Field) parseValues(text string) ([]string, error) {
 	values := []string{text}
+	if f.Name == seedName && strings.EqualFold(strings.TrimSpace(text), autoSeeds) {
+		return []string{autoSeeds}, nil
+	}
 	if f.single && f.Kind == KindChoice && strings.Contains(text, ",") {
 		return nil, message.ErrorIn(f.Name, "%q is a list, which cannot be swept: want %s", text, f.Allowed())
 	}

@@ -18,6 +18,7 @@ type previewer struct {
 	index   map[string]int // in the sweep, of each planned run, by its command
 	heading string
 	curves  growingCurves
+	first   []*reports.Result // once automatic seeds are being added, the results of the planned runs
 }
 
 func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*previewer, error) {
@@ -46,6 +47,9 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 // view implements plan.preview.
 func (p *previewer) view(now progress) *view {
 	results := now.results
+	if p.first != nil {
+		results = p.first
+	}
 	p.incomplete = map[*reports.Result]bool{}
 	var configurations []rank.Configuration
 	for _, c := range p.plan.Configurations {

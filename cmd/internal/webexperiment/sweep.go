@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/weblink"
+	"interleave/internal/experiment/autoseed"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
@@ -29,12 +30,18 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	jobs := pool.NewJobs(runs)
-	if s.Texts("replication") == nil {
-		modes := pool.ChooseModes(runs)
+	var modes pool.Chooser = pool.ChooseModes(runs)
+	if s.HasAutoSeeds() {
+		modes = &pool.SearchModes{}
+	}
+	jobsOf := func(runs []spec.Run) []pool.Job {
+		jobs := pool.NewJobs(runs)
 		for i := range jobs {
-			jobs[i].Mode = modes.Of(&runs[i])
+			if s.Texts("replication") == nil {
+				jobs[i].Mode = modes.Of(&runs[i])
+			}
 		}
+		return jobs
 	}
 	timelines := newTimelineLinks(s, runs)
 	previewer, err := newPreviewer(s, runs, timelines)
@@ -42,13 +49,19 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 		return nil, err
 	}
 	p := &plan{maxRuns: len(runs), preview: previewer.view, run: func(execute search.Executor) (*outcome, error) {
-		results, err := execute("", jobs)
+		results, err := execute("", jobsOf(runs))
+		if err == nil && s.HasAutoSeeds() {
+			previewer.first = results
+			_, results, err = autoseed.Complete(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
+				return execute("adding seeds where the winner is open", jobsOf(more))
+			})
+		}
 		if err != nil {
 			return nil, err
 		}
 		return sweepOutcome(s, store.NameRows(s, results), timelines), nil
 	}}
-	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
+	if s.HasAutoSeeds() || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		p.maxRuns = 0
 	}
 	return p, nil

@@ -19,7 +19,7 @@ const overloadLink = "command=run&protocol=2pl,to,occ&distribution=uniform&keys=
 
 // mapLink sweeps two settings, so that its result is a map. With the default transactions and clients, it would take
 // several times as long, and timestamp ordering would have no steady state at theta 1.2 with 99% reads.
-const mapLink = "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0.3,0.6,0.9,1.2&read=0.1,0.5,0.9,0.99&seed=1..3&" +
+const mapLink = "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0.3,0.6,0.9,1.2&read=0.1,0.5,0.9,0.99&seed=auto&" +
 	"ops=4&clients=12&replication=quorum"
 
 // phasesLink makes the keys hot and the requests write-heavy for a while.

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/seeds"
 	"interleave/internal/experiment/store"
 	"interleave/sim/spec"
 )
@@ -76,6 +77,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if err := cmd.output.resolve(); err != nil {
 		return err
 	}
+	cmd.settings.addsSeeds = mode.addsSeeds
 	return mode.run(c)
 }
 
@@ -160,6 +162,9 @@ func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, 
 	cmd.output.part = cmd.part.part()
 	cmd.output.suggest = cmd.suggestions(c, s, all)
 	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: kind == variantSweep, Claim: &cmd.env.claim, Log: cmd.env.err}
+	if s.HasAutoSeeds() {
+		stored.Runs = seeds.Possible(all)
+	}
 	return &sweep{
 		env:        cmd.env,
 		spec:       s,
@@ -168,6 +173,7 @@ func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, 
 		output:     &cmd.output,
 		link:       linkReporter{env: cmd.env},
 		svg:        cmd.svg,
+		addsSeeds:  s.HasAutoSeeds() && !cmd.part.isSet(), // A part cannot see which winners are open.
 		experiment: cmd.out != "" && !cmd.part.isSet() && kind != searchedSweep,
 	}, nil
 }
@@ -177,7 +183,7 @@ func (cmd *runCommand) replicationChooser(s *spec.Spec, all []spec.Run, kind swe
 	switch {
 	case s.Texts("replication") != nil || cmd.trace != "" || kind == variantSweep || cmd.wall: // --wall measures the library too.
 		return nil
-	case kind == searchedSweep:
+	case kind == searchedSweep || s.HasAutoSeeds():
 		modes := &pool.SearchModes{}
 		for i := range all { // Every part must begin with the same run.
 			modes.Of(&all[i])

@@ -11,6 +11,7 @@ type runMode struct {
 	flag      string // the flag that selects it
 	run       func(*cobra.Command) error
 	ranks     bool // It accepts rankingFlags.
+	addsSeeds bool // It accepts --seed auto.
 	conflicts []flagConflict
 }
 
@@ -28,14 +29,14 @@ var rankingFlags = append([]string{"metric", "require"}, layoutNames...)
 func (cmd *runCommand) modes() []runMode {
 	const notInLink = ", which a link cannot express: want only one of them"
 	return []runMode{
-		{flag: "print-link", run: cmd.printLink, conflicts: []flagConflict{
+		{flag: "print-link", run: cmd.printLink, addsSeeds: true, conflicts: []flagConflict{
 			{[]string{"until"}, notInLink},
 			{[]string{"fixes"}, notInLink},
 			{[]string{"follow"}, notInLink},
 			{[]string{"part"}, notInLink},
 			{[]string{"print-spec"}, notInLink},
 		}},
-		{flag: "print-spec", run: cmd.printSpec, ranks: true},
+		{flag: "print-spec", run: cmd.printSpec, ranks: true, addsSeeds: true},
 		{flag: "fixes", run: cmd.compareFixes, conflicts: []flagConflict{
 			{[]string{"until", "follow", "svg", "trace", "part"}, ""},
 		}},
@@ -59,7 +60,7 @@ func (cmd *runCommand) chooseMode(c *cobra.Command) runMode {
 			return mode
 		}
 	}
-	return runMode{run: cmd.compare, ranks: true}
+	return runMode{run: cmd.compare, ranks: true, addsSeeds: true}
 }
 
 // checkFlags returns an error if c has a flag that the mode refuses.

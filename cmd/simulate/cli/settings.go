@@ -24,6 +24,8 @@ import (
 // settingsFlags are the flags that describe a sweep: a spec file or a link, and the settings that
 // override it.
 type settingsFlags struct {
+	addsSeeds bool // the command accepts --seed auto
+
 	file     string
 	link     string // a URL of the web UI
 	defaults string // the version whose defaults apply
@@ -74,6 +76,9 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 	merged, err := s.load(env.in)
 	if err != nil {
 		return nil, nil, err
+	}
+	if merged.HasAutoSeeds() && !s.addsSeeds {
+		return nil, nil, badf("seed: auto is only for a comparison by simulate run, without --until, --fixes or --follow: want a number, or numbers such as 1..5")
 	}
 	runs, err := runsOf(merged)
 	if err != nil {

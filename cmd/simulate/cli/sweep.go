@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
+	"interleave/internal/experiment/autoseed"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
@@ -18,13 +19,14 @@ import (
 
 // sweep executes the runs of one simulate run command, and publishes their results.
 type sweep struct {
-	env      *environment
-	spec     *spec.Spec
-	runs     []spec.Run // those of the spec that --part selects
-	executor *executor
-	output   *output
-	link     linkReporter
-	svg      string // the file of --svg
+	env       *environment
+	spec      *spec.Spec
+	runs      []spec.Run // those of the spec that --part selects
+	executor  *executor
+	output    *output
+	link      linkReporter
+	svg       string // the file of --svg
+	addsSeeds bool   // runs has only the first of the automatic seeds
 	// experiment says whether to write the files of outfiles.Sweep to the --out directory once it has all the
 	// runs. It is set only if the spec alone can reproduce those runs, so not with --part or --until.
 	experiment bool
@@ -40,15 +42,30 @@ func (s *sweep) close() {
 	s.env.claim.Release()
 }
 
-// compare executes the runs and prints their results in order.
-func (s *sweep) compare(ctx context.Context) error {
-	runs := s.runs
-	for i, r := range runs {
-		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(runs[i-1].History)) {
+// execute executes the runs, and those of any further automatic seeds. It returns them all, with their results.
+func (s *sweep) execute(ctx context.Context) ([]spec.Run, []*reports.Result, error) {
+	for i, r := range s.runs {
+		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(s.runs[i-1].History)) {
 			atomicfile.RemoveAbandoned(filepath.Dir(r.History))
 		}
 	}
-	results, err := s.executor.run(ctx, runs)
+	results, err := s.executor.run(ctx, s.runs)
+	if err != nil || ctx.Err() != nil || !s.addsSeeds {
+		return s.runs, results, err
+	}
+	runs, results, err := autoseed.Complete(s.spec, s.runs, results, func(more []spec.Run) ([]*reports.Result, error) {
+		results, err := s.executor.run(ctx, more)
+		return results, cmp.Or(err, ctx.Err())
+	})
+	if err != nil {
+		return runs, results, err
+	}
+	return runs, results, s.executor.store.Settle(runs)
+}
+
+// compare executes the runs and prints their results in order.
+func (s *sweep) compare(ctx context.Context) error {
+	runs, results, err := s.execute(ctx)
 	results = store.NameRows(s.spec, results)
 	finished := 0
 	var done []*reports.Result

@@ -25,7 +25,7 @@
 //
 // A lead must be statistically significant, and not negligible. The test is paired by seed if there are several seeds,
 // and otherwise uses the runs' own confidence intervals. If several settings are swept, the configurations share one error
-// rate; see family.go. docs/concepts/statistics.md describes the tests.
+// rate; see family.go, and sequential.go for automatic seeds. docs/concepts/statistics.md describes the tests.
 //
 // The package also finds main overheads and the recommended fix. It returns typed values, and no text except the names
 // of variants; package ranktext puts them into words.

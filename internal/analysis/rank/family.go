@@ -10,13 +10,17 @@ import (
 // them at once, so their tests share the error rate Alpha (a Bonferroni correction).
 type family struct {
 	members     []Configuration
+	cells       int            // the number of members that share the error rate
 	dispersions map[By]float64 // caches dispersion
 }
 
-// formFamily makes the configurations a family if several settings are swept.
+// formFamily makes the configurations a family if several settings are swept. Otherwise, automatic seeds need a family's
+// test, but each configuration has its own error rate.
 func (c *Comparison) formFamily() {
 	if len(c.Swept) > 1 {
-		c.setFamily(&family{c.Configurations, map[By]float64{}})
+		c.setFamily(&family{c.Configurations, len(c.Configurations), map[By]float64{}})
+	} else if c.Results[0].AutoSeeds {
+		c.setFamily(&family{c.Configurations, 1, map[By]float64{}})
 	}
 }
 
@@ -36,7 +40,7 @@ func (conf *Configuration) beats(v, o *Variant) bool {
 		return true
 	}
 	const sides, tests = 2, 2
-	return slices.Min(v.pValues(o, f.variance)) <= Alpha/sides/tests/float64(len(f.members))
+	return slices.Min(v.pValues(o, f.variance)) <= Alpha/sides/tests/float64(f.cells)*v.errorShare(o)
 }
 
 // variance estimates that of v's mean from its runs' own intervals, as corrected by the dispersion.

@@ -28,7 +28,7 @@ func Negligible(unit metric.Unit, x, y float64) bool {
 
 // Differs reports whether the difference between the values of v and o is more than negligible.
 func (v *Variant) Differs(o *Variant) bool {
-	return !Negligible(v.By.Metric().Unit, v.Value.Mean, o.Value.Mean)
+	return !Negligible(v.By.Metric().Unit, v.Value.Mean, o.Value.Mean) && !v.tiesWithinZone(o)
 }
 
 // Beats reports whether v has a lead over o that is statistically significant and not negligible, and that it does not

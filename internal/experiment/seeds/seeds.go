@@ -1,7 +1,13 @@
 // Package seeds groups the runs that differ only in their seed. Such runs are repetitions of one configuration.
 package seeds
 
-import "interleave/sim/spec"
+import (
+	"slices"
+
+	"interleave/internal/analysis/rank"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
 
 // Key returns a text that is equal for runs that differ only in their seed.
 func Key(r spec.Run) string {
@@ -20,4 +26,16 @@ func Group(runs []spec.Run) (groups [][]spec.Run) {
 		groups[index[key]] = append(groups[index[key]], r)
 	}
 	return groups
+}
+
+// Possible returns all runs that automatic seeds may add to the first ones, after those. That is the order of their results.
+func Possible(first []spec.Run) []spec.Run {
+	all := slices.Clone(first)
+	for _, row := range Group(first) {
+		for seed := rng.Seed(rank.FirstSeeds + 1); seed <= rank.MostSeeds; seed++ {
+			all = append(all, row[0].Clone())
+			all[len(all)-1].Seed = seed
+		}
+	}
+	return all
 }

@@ -164,7 +164,7 @@ func plannedIn(dir string) []spec.Run {
 	if s == nil {
 		return nil
 	}
-	runs, err := s.Expand()
+	runs, err := Expand(dir, s)
 	if err != nil { // of another version of this program, say
 		return nil
 	}

@@ -9,10 +9,10 @@ import (
 
 // NameRows returns the results with the named rows that they have in s, which must have been expanded. Experiments that
 // name their rows differently share stored runs, so a run's file has no row, and NameRows copies the results that it names.
-// It adds the conditional settings of s in the same way.
+// It adds the conditional settings of s, and whether its seeds are automatic, in the same way.
 func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
 	rows, conditional := s.Rows(), s.ConditionalSettings()
-	if rows == nil && conditional == nil {
+	if rows == nil && conditional == nil && !s.HasAutoSeeds() {
 		return results
 	}
 	named := slices.Clone(results)
@@ -25,7 +25,7 @@ func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
 			continue
 		}
 		named[i] = new(*r)
-		named[i].ConditionalSettings = conditional
+		named[i].ConditionalSettings, named[i].AutoSeeds = conditional, s.HasAutoSeeds()
 		if at, ok := s.RowIndex(&run); ok {
 			named[i].Row = rows[at].At(at)
 		}

@@ -92,7 +92,7 @@ type tuning struct {
 // building it.
 func Expand(s *spec.Spec) ([]spec.Run, error) {
 	seeds := strings.Split(s.Get("seed"), ",")
-	if seed, _ := strconv.ParseUint(seeds[0], 10, 64); len(seeds) > 1 || seed > maxSeed {
+	if seed, _ := strconv.ParseUint(seeds[0], 10, 64); len(seeds) > 1 || seed > maxSeed || s.HasAutoSeeds() {
 		return nil, message.ErrorIn("seed", "%s is not allowed: want one seed up to %d, from which tune derives the seeds of its runs", units.Values(seeds), maxSeed)
 	}
 	s.MaxRuns = maxSearches

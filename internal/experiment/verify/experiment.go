@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/semver"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/autoseed"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
@@ -122,6 +123,9 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 		}
 		return err
 	}
+	if err := e.checkAutoSeeds(results); err != nil {
+		return err
+	}
 	pictures, err := htmlreport.DrawPictures(ctx, v.Replay, store.NameRows(e.spec, results), v.note)
 	if err != nil {
 		return err
@@ -136,6 +140,18 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 	}
 	fmt.Fprint(v.Out, summary, describeRegenerated(len(files), changed))
 	return nil
+}
+
+// checkAutoSeeds returns a mismatchError if a sweep with automatic seeds has stopped before it should.
+func (e *experiment) checkAutoSeeds(results []*reports.Result) error {
+	if !e.spec.HasAutoSeeds() || e.otherSource {
+		return nil
+	}
+	wanted, err := autoseed.Wanted(e.spec, e.runs, results)
+	if len(wanted) > 0 {
+		return mismatchf("runs are missing: the automatic seeds ask for more of %s", units.Plural(len(wanted), "row"))
+	}
+	return err
 }
 
 // identifySource sets otherSource.
@@ -224,7 +240,7 @@ func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Re
 		ignoreBuildDifferences(r, repeated)
 	}
 	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
-	r.ConditionalSettings, r.ProtocolFile = nil, repeated.ProtocolFile
+	r.ConditionalSettings, r.AutoSeeds, r.ProtocolFile = nil, false, repeated.ProtocolFile
 	r.ValueDigest = cmp.Or(r.ValueDigest, repeated.ValueDigest)
 	return r, redefined, nil
 }

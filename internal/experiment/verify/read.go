@@ -113,7 +113,7 @@ func (e *experiment) locateRuns() (names []string, err error) {
 	if err := e.spec.Load(filepath.Join(e.dir, store.SpecFile), []byte(e.files[store.SpecFile])); err != nil {
 		return nil, exit.Bad(err)
 	}
-	if e.runs, err = e.spec.Expand(); err != nil {
+	if e.runs, err = store.Expand(e.dir, e.spec); err != nil {
 		return nil, exit.Bad(err)
 	}
 	names, unexpected, err := store.LocateRuns(e.dir, e.runs)

@@ -56,7 +56,7 @@ function varySection(fields) {
 		h('div', {class: 'fields values'},
 			[...varied, undefined].slice(0, maxVaried).map((setting, index) => variedRows(fields, setting, index)),
 			h('label', {for: 'form-seed', key: 'seed'}, ['Runs', 'Runs per value', 'Runs per pair'][varied.length]),
-			h('input', {type: 'number', min: 1, value: plan.runs || '', onchange: setRuns, ...fields.props('seed')}),
+			h('input', {type: 'number', min: 1, value: plan.runs || '', placeholder: plan.link.get('seed') ?? '', onchange: setRuns, ...fields.props('seed')}),
 			plan.hasUsualSeeds && fields.claim('seed'),
 		),
 	)

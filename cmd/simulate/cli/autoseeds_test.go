@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/sim"
+)
+
+// With one operation, the protocols do the same. With six on few keys, short runs leave the winner open at first.
+const autoSweep = "run --protocol 2pl,occ --distribution uniform --keys 300 --ops 1,6 --clients 4 --replication none --shards 1 --requests 200 --warmup 20ms --jobs 1"
+
+func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
+	dir := t.TempDir()
+	run := func(line string, want int) string {
+		t.Helper()
+		out, errs, code := command(sim.Run, "", strings.Fields(strings.ReplaceAll(line, "DIR", dir))...)
+		if code != want {
+			t.Fatalf("%s: exit code %d\n%s%s", line, code, out, errs)
+		}
+		return out
+	}
+	runFiles := func(name string) (names []string) {
+		paths, _ := filepath.Glob(filepath.Join(dir, name, "*.run.json"))
+		for _, p := range paths {
+			names = append(names, filepath.Base(p))
+		}
+		return names
+	}
+	whole := run(autoSweep+" --seed auto --out DIR/whole", 0)
+	if n := len(runFiles("whole")); n <= 12 || n > 6+48 || !strings.Contains(oneLine(whole), "mean of 3 to ") {
+		t.Fatalf("%d runs: want three seeds with one operation, and more with six\n%s", n, whole)
+	}
+	for name, earlier := range map[string][]string{
+		"parts": {"--seed auto --part 1/2", "--seed auto --part 2/2"}, "fewer": {"--seed 1..3"}, "others": {"--seed 1..4"},
+	} {
+		for _, flags := range earlier {
+			run(autoSweep+" --out DIR/"+name+" "+flags, 0)
+		}
+		if got := run(autoSweep+" --seed auto --out DIR/"+name, 0); got != whole || !slices.Equal(runFiles(name), runFiles("whole")) {
+			t.Errorf("after %s: %d runs, and\n%s\nwant %d, and\n%s", earlier, len(runFiles(name)), got, len(runFiles("whole")), whole)
+		}
+	}
+	table := func(text string) string { return text[:strings.Index(text, "All tables")] }
+	if got := run("report DIR/whole", 0); table(got) != table(whole) {
+		t.Errorf("report:\n%s\nwant\n%s", got, whole)
+	}
+	run("verify DIR/others", 0)
+	added := slices.DeleteFunc(runFiles("whole"), func(name string) bool {
+		text, _ := os.ReadFile(filepath.Join(dir, "whole", name))
+		return !strings.Contains(string(text), "--seed 6")
+	})
+	if err := os.Remove(filepath.Join(dir, "whole", added[0])); err != nil {
+		t.Fatal(err)
+	}
+	if out := run("verify DIR/whole", 1); !strings.Contains(out, "DIFFERENT") {
+		t.Errorf("without a run: %s", out)
+	}
+}
+
+func TestAutoSeedsAreRefusedWhereTheyCannotApply(t *testing.T) {
+	for line, want := range map[string]string{
+		"run --seed auto --clients peak":      "auto cannot be used with --clients peak",
+		"run --seed auto --seed 4":            "auto cannot be one of several values",
+		"run --seed 1,auto":                   "or only auto",
+		"run --seed auto --history h":         "auto cannot be used with --history",
+		"run --seed auto --until p99>1s":      "auto is only for a comparison",
+		"tune --seed auto":                    "auto is only for a comparison",
+		"sensitivity --seed auto":             "auto is only for a comparison",
+		"run --seed auto --follow worst":      "auto is only for a comparison",
+		"measure --seed auto --protocol none": "auto is only for a comparison",
+	} {
+		if _, errs, code := command(nil, "", strings.Fields(line)...); code != exitBadInput || !strings.Contains(oneLine(errs), want) {
+			t.Errorf("%s: exit code %d, %s: want %q", line, code, errs, want)
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package store
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/seeds"
+	"interleave/sim/spec"
+)
+
+// Expand returns the runs of a spec that is stored in a directory. With automatic seeds, they include the added runs that the
+// directory has, so reading it does not depend on the rule that chose them.
+func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
+	runs, err := s.Expand()
+	if err != nil || !s.HasAutoSeeds() {
+		return runs, err
+	}
+	possible := seeds.Possible(runs)
+	names, _, err := LocateRuns(dir, possible)
+	for i := len(runs); i < len(names); i++ {
+		if names[i] != "" {
+			runs = append(runs, possible[i])
+		}
+	}
+	return runs, err
+}
+
+// Settle replaces the possible runs of a sweep with automatic seeds by those that it has chosen. An earlier sweep may have stored
+// others. If the directory now has this sweep's spec, they are archived, so that Expand finds the same runs.
+func (s *Sweep) Settle(chosen []spec.Run) error {
+	possible := s.Runs
+	s.Runs = chosen
+	if s.Dir == "" {
+		return nil
+	}
+	held := atomicfile.Lock(s.Dir)
+	defer held.Close()
+	if text, err := ReadText(filepath.Join(s.Dir, SpecFile)); err != nil || string(text) != s.Spec.YAML() {
+		return nil
+	}
+	_, others, err := SplitRuns(s.Dir, chosen)
+	if err != nil {
+		return err
+	}
+	own, _, err := SplitRuns(s.Dir, possible)
+	unused := slices.DeleteFunc(others, func(name string) bool { return !slices.Contains(own, name) })
+	if err != nil || len(unused) == 0 {
+		return err
+	}
+	to, err := archive(s.Dir, ArchiveName(BuildOf(filepath.Join(s.Dir, unused[0]))), unused)
+	if err != nil {
+		return exit.Badf("out: cannot preserve the stored runs: %w", atomicfile.WithAdvice(err, "want another directory"))
+	}
+	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because the automatic seeds do not include them\n", units.Plural(len(unused), "run"), to)
+	return nil
+}

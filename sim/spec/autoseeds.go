@@ -1,0 +1,40 @@
+package spec
+
+import (
+	"slices"
+	"strconv"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/message"
+)
+
+const seedName, autoSeeds = "seed", "auto"
+
+// HasAutoSeeds reports whether the setting seed is auto. Expand then returns the runs on the first seeds, and simulate run adds
+// more where the winner is open.
+func (s *Spec) HasAutoSeeds() bool { return s.given.get(seedName) == autoSeeds }
+
+// seeds returns the seeds that are given, which for auto are the first ones.
+func (a assignments) seeds() (all []string) {
+	if !slices.Contains(a[seedName].values, autoSeeds) {
+		return a[seedName].values
+	}
+	for i := range rank.FirstSeeds {
+		all = append(all, strconv.Itoa(i+1))
+	}
+	return all
+}
+
+// checkAutoSeeds rejects the settings that need to know all seeds in advance.
+func (s *Spec) checkAutoSeeds(runs []Run) error {
+	switch {
+	case !s.HasAutoSeeds():
+		return nil
+	case anyRun(runs, func(r *Run) bool { return r.Peak }):
+		return conflictf([]string{seedName, "clients"}, "auto cannot be used with %v, which finds one load for all seeds: want seeds such as 1..5", message.SettingValue("clients", "peak"))
+	case runs[0].History != "" || runs[0].DataDir != "":
+		return conflictf([]string{seedName, "history", "data-dir"}, "auto cannot be used with %v or %v: want seeds such as 1..5", message.Setting("history"), message.Setting("data-dir"))
+	default:
+		return nil
+	}
+}
