@@ -34,7 +34,7 @@ func TestEachCellLeadsToItsValues(t *testing.T) {
 
 func TestAutoSeedsAddBatches(t *testing.T) {
 	c, first, last := run(t, "command=run&protocol=2pl,occ&distribution=uniform&keys=300&ops=1,6&clients=4&replication=none&shards=1&requests=200&warmup=20ms&seed=auto")
-	if len(first.Jobs) != 12 || !strings.Contains(last.Link, "seed=auto") || !strings.Contains(c.mustDownload(t, "data.csv"), "--seed 6") {
+	if len(first.Jobs) != 12 || !strings.Contains(last.Link, "seed=auto") || !strings.Contains(c.mustDownload(t, "report.html"), "mean of 3 to ") {
 		t.Errorf("want 12 runs at first, and then more: %d, %s", len(first.Jobs), last.Link)
 	}
 }
