@@ -101,7 +101,12 @@ func TestUncountedFalseDeadlocksAreUndefined(t *testing.T) {
 
 func TestDivergedReplicasAreNoFaultOfTheModel(t *testing.T) {
 	p := withStarter(t, "if not blockers:", "if True:", starterDeclarations, `isolation="read-uncommitted", reads="final", writes="at-prepare"`)
-	p.run(1, words("test mine.py --only fuzz"), "replicas-differ")
+	// With automatic seeds, the first run is executed on both the model and the library, and the others only on the model.
+	out := p.run(1, words("run --protocol mine.py --distribution uniform --keys 4 --ops 2 --rmw 1 --workload-param undo=0.5 --cpu-message 2ms"+
+		" --clients 8 --shards 2 --requests 30 --warmup 0s --check=false --seed auto --format json"), `"verdict": "replicas-differ"`)
+	if strings.Contains(out, "model-differs") {
+		t.Error("the model is blamed")
+	}
 }
 
 func TestFlagsOfClusterSchedules(t *testing.T) {
