@@ -31,6 +31,9 @@ func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
 	r.failures[v] = cmp.Or(r.failures[v], why)
 	if r.overrides(v) || r.verdict() == reports.VerdictOK {
 		r.result.Verdict, r.result.Why = v, why
+		if v.NoProgress() {
+			r.result.Evidence().Stalled = true
+		}
 		r.result.StoreOutcome()
 	}
 }

@@ -114,7 +114,7 @@ func (s *Set) caveatsIn(conf *configuration, by rank.By) caveat.List {
 func (c *Chart) Footnotes() []string {
 	var lines []string
 	caveats, configurations := c.subject.caveats()
-	for _, same := range caveats.Distinct().ByKind() {
+	for _, same := range caveattext.Stated(caveats) {
 		lines = append(lines, footnotes(same)[0]+where(same, configurations))
 	}
 	return slices.Concat(lines, c.subject.disturbances(), c.Explanations())

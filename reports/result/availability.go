@@ -92,6 +92,9 @@ type Failover struct {
 func (r *Result) SetAvailability(a *Availability) {
 	r.Availability = a
 	if r.Faulted() {
+		if !r.Verdict.Failed() {
+			r.Evidence().Disturbed = true
+		}
 		r.StoreOutcome()
 		r.Confidence.Withdraw()
 		for i := range r.Phases {

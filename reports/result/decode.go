@@ -149,6 +149,7 @@ func (d *resultDecoder) readRun() error {
 	if err := run.checkRanges(); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}
+	run.Evidence() // converts the stored fields
 	d.file.Runs = append(d.file.Runs, run)
 	return nil
 }

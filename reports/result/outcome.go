@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -33,36 +32,25 @@ func (r *Result) Outcome() outcome.Outcome {
 	return o &^ r.ignoredSymptoms()
 }
 
-// StoreOutcome makes the fields Unsteady, Unstable and Overloaded agree with the outcome, which that does not change. It is
-// part of the simulator's implementation.
-func (r *Result) StoreOutcome() {
-	o := r.Outcome()
-	r.Unstable, r.Overloaded = o.Has(outcome.FallsBehind), o.Has(outcome.Overloaded)
-	if !o.Has(outcome.NotSteady) {
-		r.Unsteady = ""
-	}
-	if r.Unstable {
-		r.Unsteady = cmp.Or(r.Unsteady, o.Kind())
-	}
-}
-
 // steadiness returns the most serious symptom that the run is not in steady state.
 func (r *Result) steadiness() outcome.Outcome {
+	observed := r.currentEvidence().Steadiness()
+	disrupted := r.Faulted() || r.backlogSymptom() != 0
 	switch {
 	case r.Verdict.NoProgress():
 		return outcome.NoProgress
-	case (r.Faulted() || r.backlogSymptom() != 0) && !r.Verdict.Failed(): // a fault or a phase causes trends and backlogs, so the recovery decides
+	case disrupted && !r.Verdict.Failed(): // a fault or a phase causes trends and backlogs, so the recovery decides
 		return 0
-	case r.Unstable && r.onlyAges() && r.ChangesOverTime(): // its last phase has begun recently; see cutsOff
-		return 0
-	case r.Unstable && r.onlyAges():
-		return outcome.TooShort
-	case r.Unstable && !r.Faulted():
-		return outcome.GrowingBacklog
-	case r.ChangesOverTime() && !r.Verdict.Failed(): // its trends are planned
-		return 0
-	case r.Unsteady != "":
+	case disrupted && (observed | ofRecovery[r.RecoveryVerdict()] | r.backlogSymptom()).Has(outcome.FallsBehind):
 		return outcome.Trend
+	case observed == outcome.GrowingBacklog && r.onlyAges() && r.ChangesOverTime(): // its last phase has begun recently; see cutsOff
+		return 0
+	case observed == outcome.GrowingBacklog && r.onlyAges():
+		return outcome.TooShort
+	case observed != outcome.GrowingBacklog && r.ChangesOverTime() && !r.Verdict.Failed(): // its trends are planned
+		return 0
+	case observed != 0:
+		return observed
 	}
 	if _, found := r.NoteOf(note.WarmupTooShort, note.WindowTooShort); found {
 		return outcome.ShortWindow

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
+	"interleave/internal/base/note"
 )
 
 func TestFailedRequestsHideLatencies(t *testing.T) {
@@ -61,5 +63,20 @@ func TestFlagsFollowTheRecovery(t *testing.T) {
 		if got := fmt.Sprintf("%s %v %v", r.Outcome().Kind(), r.Unstable, r.Overloaded); got != want || (r.Unsteady != "") != r.Unstable {
 			t.Errorf("%s: got %s and %q, want %s", verdict, got, r.Unsteady, want)
 		}
+	}
+}
+
+func TestFlagsAreDerivedUnlessAProgramSetsThem(t *testing.T) {
+	r := &Result{Verdict: VerdictOK, Committed: 100}
+	r.Evidence().Drifts = true
+	if r.StoreOutcome(); r.Outcome() != outcome.Trend || r.Unsteady != note.DriftingLatency || r.Unstable {
+		t.Errorf("a drift gives %s, %q and %v", r.Outcome().Kind(), r.Unsteady, r.Unstable)
+	}
+	r.Evidence().Disturbed = true
+	if r.StoreOutcome(); r.Outcome() != 0 || r.Unsteady != "" || !r.Evidence().Drifts {
+		t.Errorf("a disturbed run gives %s and %q, from %+v", r.Outcome().Kind(), r.Unsteady, r.Evidence())
+	}
+	if r.Unstable = true; r.Outcome() != outcome.GrowingBacklog {
+		t.Errorf("a program's flag gives %s", r.Outcome().Kind())
 	}
 }

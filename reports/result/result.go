@@ -191,7 +191,8 @@ type Result struct {
 	unmeasured []string           // see Unmeasured
 	alignment  settings.Alignment // see Aligned
 
-	formerOutcome bool // see WithFormerOutcome
+	evidence      recorded // see Evidence
+	formerOutcome bool     // see WithFormerOutcome
 
 	fromFile bool             // see Printable
 	commit   string           // see Commit

@@ -100,7 +100,7 @@ func testCaveats(t *testing.T) {
 			t.Errorf("add %q to caveatOutputs, or to withoutComparison", name)
 		}
 	}
-	for _, kind := range caveat.Kinds {
+	for _, kind := range caveattext.Kinds() {
 		if _, ok := caveatExamples[kind]; !ok {
 			t.Fatalf("add %s to caveatExamples", kind)
 		}
@@ -108,7 +108,7 @@ func testCaveats(t *testing.T) {
 	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
 			controls := map[string]string{}
-			kinds := slices.DeleteFunc(slices.Clone(caveat.Kinds), func(k caveat.Kind) bool { return slices.Contains(o.never, k) })
+			kinds := slices.DeleteFunc(caveattext.Kinds(), func(k caveat.Kind) bool { return slices.Contains(o.never, k) })
 			for k, kind := range kinds {
 				if !suite.Samples(t, len(kinds), i, k) {
 					continue

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	runoutcome "interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/findings"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
@@ -106,7 +107,7 @@ func testNotes(t *testing.T) {
 		n.Text = "w" + noteMarker
 		outputs := outputsOfRuns(kind == note.DesignDeparture)
 		switch {
-		case caveat.List{}.Restates(n): // testCaveats has these
+		case caveattext.Restates(nil, kind): // testCaveats has these
 			continue
 		case kind == note.LibraryRuns: // it never changes an answer
 			outputs = outputsOfRuns(true)[1:]

@@ -2,14 +2,14 @@
 //
 // A side of a comparison is a group of runs that differ only in their seeds. [Of] returns the caveats of one side, and
 // [Against] those that it has beside another. Package rank adds those that depend on the metric, and decides the
-// outcome. Package caveattext has the only wording, and package findings takes it to the outputs.
+// outcome. Package caveattext has a table with the severity and the wording of each kind,
+// and package findings takes it to the outputs.
 package caveat
 
 import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/analysis/steady"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -58,12 +58,8 @@ const (
 	UnequalLength   Kind = "unequal-length"   // the metric is a total, and the rival's runs have another length
 )
 
-// Kinds lists all kinds, in the order in which they are shown.
-var Kinds = []Kind{
-	ClientLimit, Failed, Unstable, Collapsed, NotRecovered, LastingLoss, PhaseChange, PhaseBacklog, OwnHotSets, NoFault, NoPeak, MissingClass, NeverRan, Errors, GivenUp, Overloaded,
-	RolledBack, OtherMix, FewerWrites, LongerDeadline, Weaker, Async,
-	UnequalSettings, FewerLatches, KeyHints, FreeDecisions, FreshKeys, HiddenGroup, TradeOff, OneSeed, TooShort, Unsteady, ShortWindow, LowerBound, MissedCondition, Undefined, UnequalLength,
-}
+// otherWork has the kinds by which a side cannot beat its rival, the most serious first.
+var otherWork = []Kind{MissingClass, GivenUp, RolledBack, OtherMix, FewerWrites, LongerDeadline, UnequalLength}
 
 // Caveat is one reason why the value of a side cannot be taken at face value.
 type Caveat struct {
@@ -101,22 +97,17 @@ type Caveat struct {
 }
 
 // OtherWork reports whether the side did less work than its rival, or other work, and so cannot beat it.
-func (c Caveat) OtherWork() bool {
-	return c.Rival != "" && slices.Contains([]Kind{MissingClass, GivenUp, RolledBack, OtherMix, FewerWrites, LongerDeadline, UnequalLength}, c.Kind)
+func (c Caveat) OtherWork() bool { return c.Rival != "" && slices.Contains(otherWork, c.Kind) }
+
+// FollowsFrom reports whether c may be a consequence of o: it is about the same runs, and about all their requests or about
+// the rate of o's group.
+func (c Caveat) FollowsFrom(o Caveat) bool {
+	ofRate := c.Metric == result.ThroughputMetric.Name || c.Metric == result.GoodputMetric.Name
+	return c.Side == o.Side && c.Scope == o.Scope && (c.Group == "" || c.Group == o.Group && ofRate)
 }
 
 // List is the caveats of a comparison, in any order and possibly with repetitions.
 type List []Caveat
-
-// Severity returns that of the most serious caveat. A side that is unstable or did other work usually leaves an answer valid,
-// because it cannot win.
-func (l List) Severity() note.Severity {
-	critical := func(c Caveat) bool { return c.Critical || c.Kind == MissingClass && c.Group == "" }
-	if l.Has(ClientLimit, Failed, Collapsed, NotRecovered, PhaseChange, OwnHotSets, NoFault, NeverRan, Errors) || slices.ContainsFunc(l, critical) {
-		return note.SeverityCritical
-	}
-	return note.SeverityWarning
-}
 
 // Only returns the caveats of the given kinds.
 func (l List) Only(kinds ...Kind) List {
@@ -126,30 +117,6 @@ func (l List) Only(kinds ...Kind) List {
 // Without returns the caveats of all other kinds.
 func (l List) Without(kinds ...Kind) List {
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return slices.Contains(kinds, c.Kind) })
-}
-
-// Distinct returns the caveats without those that restate another: a class of which a side commits less than its share
-// also has a lower throughput there, and one that never commits keeps the side from a steady state.
-func (l List) Distinct() List {
-	shortfalls, missing := l.Only(MissingClass, GivenUp, OtherMix), l.Only(MissingClass)
-	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool {
-		if c.Kind == Unstable || c.Kind == Unsteady || c.Kind == TooShort {
-			return slices.ContainsFunc(missing, func(o Caveat) bool { return o.Side == c.Side && o.Scope == c.Scope })
-		}
-		ofRate := c.Metric == result.ThroughputMetric.Name || c.Metric == result.GoodputMetric.Name
-		return c.Kind == HiddenGroup && ofRate &&
-			slices.ContainsFunc(shortfalls, func(o Caveat) bool { return o.Side == c.Side && o.Group == c.Group && o.Scope == c.Scope })
-	})
-}
-
-// Restates reports whether the caveats take the place of a note of one of their runs. They always do for its steadiness and
-// its clients, which are judged over all seeds.
-func (l List) Restates(n note.Note) bool {
-	byNote := map[note.Kind]Kind{
-		note.FaultNotStarted: NoFault, note.FaultWithoutEffect: NoFault, note.ScriptFailures: Errors, note.KeyHints: KeyHints, note.FreeDecisions: FreeDecisions,
-	}
-	rejects := n.Kind == note.ArrivalsRejected && slices.ContainsFunc(l, func(c Caveat) bool { return c.Rejected > 0 })
-	return rejects || l.Has(byNote[n.Kind]) || n.Kind == note.ClientsSaturated || slices.Contains(steady.NoteKinds, n.Kind)
 }
 
 // Has reports whether any caveat has one of the kinds.
@@ -175,9 +142,9 @@ func (l List) In(scope string) List {
 	return l
 }
 
-// ByKind divides the caveats by kind, in the order of Kinds. The most serious caveat of each kind comes first.
-func (l List) ByKind() (all []List) {
-	for _, kind := range Kinds {
+// ByKind divides the caveats of some kinds by kind, in their order. The most serious caveat of each kind comes first.
+func (l List) ByKind(kinds []Kind) (all []List) {
+	for _, kind := range kinds {
 		if same := l.Only(kind); len(same) > 0 {
 			slices.SortStableFunc(same, func(x, y Caveat) int { return cmp.Compare(y.weight(), x.weight()) })
 			all = append(all, same)

@@ -2,7 +2,6 @@ package caveat
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -243,15 +242,7 @@ func TestPeaks(t *testing.T) {
 }
 
 func TestTheWorstCaseOfEachKindComesFirst(t *testing.T) {
-	all := List{{Kind: GivenUp, Value: 0.9}, {Kind: GivenUp, Rival: "b", Value: 0.2}, {Kind: ClientLimit}, {Kind: GivenUp, Rival: "b", Value: 0.4}}.ByKind()
+	all := List{{Kind: GivenUp, Value: 0.9}, {Kind: GivenUp, Rival: "b", Value: 0.2}, {Kind: ClientLimit}, {Kind: GivenUp, Rival: "b", Value: 0.4}}.ByKind([]Kind{ClientLimit, GivenUp})
 	want(t, "client-limit 0", all[0])
 	want(t, "given-up 0.4; given-up 0.2; given-up 0.9", all[1])
-}
-
-// A kind that is missing from Kinds would never be shown.
-func TestKindsIsComplete(t *testing.T) {
-	source, err := os.ReadFile("caveat.go")
-	if declared := strings.Count(string(source), ` Kind = "`); err != nil || declared != len(Kinds) {
-		t.Errorf("%d kinds are declared, but %d are listed (%v)", declared, len(Kinds), err)
-	}
 }

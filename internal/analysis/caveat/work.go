@@ -234,7 +234,7 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 	if fewer := s.fewerWrites(rival); all == nil || dedicated && fewer != nil && len(all.Without(OtherMix)) == 0 {
 		return fewer
 	}
-	worst := all.ByKind()[0][0]
+	worst := all.ByKind(otherWork)[0][0]
 	if worst.Kind == GivenUp && !countsMisses { // with deadlines, a rejected arrival is a miss
 		worst.Rejected = s.share(worst.Group, rejected).value()
 	}

@@ -43,24 +43,23 @@ func (f *Finished) advisor(r *result.Result) advisor {
 // Assess completes what Mark has found, by what only a simulation can observe. It adds the notes that say why the run is
 // not steady, and which lengths would make it so.
 func (f *Finished) Assess(r *result.Result) {
-	a, longerHelps := f.advisor(r), len(r.NeverCommitted()) == 0
+	e, a, longerHelps := r.Evidence(), f.advisor(r), len(r.NeverCommitted()) == 0
 	switch {
 	case r.Verdict == result.VerdictCutShort:
 	case r.Verdict.Failed():
-		r.MarkUnsteady("the run ended with the verdict " + string(r.Verdict))
+		e.Stopped = string(r.Verdict)
 	case f.Disturbed:
-		r.Unsteady, r.Unstable = "", false
+		e.Disturbed = true
 	case f.FallingBehind != "":
-		r.MarkUnsteady(note.FallingBehind(f.FallingBehind))
-		r.Unstable = true
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+		e.FallingBehind = f.FallingBehind
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason()}))
 	case r.ChangesOverTime() && !r.Outcome().Has(outcome.NotSteady): // Only a backlog that no phase explains is unplanned.
+		e.Disturbed = true
 		r.CombinePhaseIntervals()
-	case f.Plan.latencyDrifts(&f.Snapshot) && !r.Unstable && longerHelps:
-		n := note.Unsteady.With(note.Args{Detail: note.DriftingLatency, Changes: a.orAutomatic(note.Changes{})})
-		r.MarkUnsteady(n.Text)
-		r.AddNotes(n)
-	case r.Unsteady != "":
+	case f.Plan.latencyDrifts(&f.Snapshot) && !e.Backlog.Grows && longerHelps:
+		e.Drifts = true
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason(), Changes: a.orAutomatic(note.Changes{})}))
+	case e.Steadiness() != 0:
 		f.noteUnsteady(r, a)
 		f.noteBeforeStart(r, a)
 	case r.Committed > 0 && r.WindowNS > 0 && longerHelps:
@@ -68,6 +67,9 @@ func (f *Finished) Assess(r *result.Result) {
 		if !f.Snapshot.shortWarmup() { // otherwise the run already has a note with the same advice
 			f.noteBeforeStart(r, a)
 		}
+	}
+	if e.Steadiness() != 0 {
+		r.Confidence.Withdraw()
 	}
 	r.StoreOutcome()
 	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
@@ -79,7 +81,7 @@ func (f *Finished) Assess(r *result.Result) {
 func (f *Finished) AssessPrecision(r *result.Result) {
 	if p := f.Plan.Precision; p > 0 && len(r.NeverCommitted()) == 0 && !f.Snapshot.Window.Precise(p) {
 		args := note.Args{Share: p}
-		if r.Unsteady == "" { // otherwise the advice for a steady state takes precedence
+		if !r.Outcome().Has(outcome.NotSteady | outcome.FallsBehind) { // otherwise the advice for a steady state takes precedence
 			args.Changes = f.advisor(r).precise(r)
 		}
 		r.AddNotes(note.PrecisionMissed.With(args))
@@ -90,7 +92,7 @@ func (f *Finished) AssessPrecision(r *result.Result) {
 // that can help. A longer run cannot help if the backlog grows without bound, if a class never commits, or
 // if an open loop is at capacity.
 func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
-	args, open := note.Args{Detail: r.Unsteady}, f.Plan.OpenLoop
+	args, open := note.Args{Detail: r.Evidence().Reason()}, f.Plan.OpenLoop
 	a.age = max(a.age, time.Duration(r.OldestNS)) // the open requests are still getting older, so their mean age is an underestimate
 	switch {
 	case r.Outcome().Has(outcome.TooShort) && len(r.NeverCommitted()) == 0 && !open:
@@ -98,7 +100,7 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 		args.Changes = a.steady(0)
 	case r.Outcome().Has(outcome.TooShort) && len(r.NeverCommitted()) == 0:
 		args.Changes = a.orAutomatic(note.Changes{})
-	case r.Unstable, len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
+	case r.Outcome().Has(outcome.GrowingBacklog), len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case f.Snapshot.Window.Transient.Length > 0: // it is in the first half of the window, so this warm-up covers it
 		args.Changes = a.steady(a.warmup + a.window)
 	case open:
@@ -109,9 +111,7 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 	if r.ChangesOverTime() { // The phases decide its length.
 		args.Changes = note.Changes{}
 	}
-	n := note.Unsteady.With(args)
-	r.Unsteady = n.Text
-	r.AddNotes(n)
+	r.AddNotes(note.Unsteady.With(args))
 }
 
 // noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.

@@ -22,18 +22,19 @@ type Backlog struct {
 // 20 requests per client.
 const maxBacklogGrowth = 0.25
 
-// Mark marks a simulated or measured run whose window shows that it is not in steady state.
+// Mark records the evidence of the window of a simulated or measured run.
 func Mark(r *result.Result, b Backlog, throughput Transient) {
-	backlog := note.Backlog{Unfinished: r.Unfinished, OldestNS: r.OldestNS, Grows: b.grows(r), KeepAborting: len(r.NeverCommitted()) > 0, OpenLoop: b.OpenLoop}
-	r.Unstable = backlog.Grows
-	switch t := throughput; {
-	case backlog.Grows, b.Growth > maxBacklogGrowth && r.Confidence.Batches > 0:
-		r.MarkUnsteady(backlog.String())
-	case r.Confidence.Batches == 0:
-	case t.Length > 0:
-		r.MarkUnsteady(note.Transient(t.Length, t.Before, t.After))
-	case r.Confidence.Throughput.Half >= r.Confidence.Throughput.Mean:
-		r.Confidence.Withdraw() // the interval would include a negative throughput
+	e, batched := r.Evidence(), r.Confidence.Batches > 0
+	e.Backlog = note.Backlog{
+		Unfinished: r.Unfinished, OldestNS: r.OldestNS, Grows: b.grows(r), Ages: batched && b.Growth > maxBacklogGrowth,
+		KeepAborting: len(r.NeverCommitted()) > 0, OpenLoop: b.OpenLoop,
+	}
+	if batched {
+		e.Transient = throughput
+	}
+	includesNegative := batched && r.Confidence.Throughput.Half >= r.Confidence.Throughput.Mean
+	if e.Steadiness() != 0 || includesNegative {
+		r.Confidence.Withdraw()
 	}
 	r.StoreOutcome()
 }

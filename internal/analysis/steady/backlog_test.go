@@ -74,7 +74,7 @@ func TestMark(t *testing.T) {
 		{growth: 26, old: 1, want: "the backlog keeps growing: " + biased},
 		{growth: 26, openLoop: true, want: backlog + "; the arrival rate exceeds the completion rate"},
 		{growth: 26, aborted: 5, want: backlog + "; some keep aborting"},
-		{transient: Transient{500 * time.Millisecond, 300, 200}, want: "throughput is 300 txn/s for the first 500 ms, then 200 txn/s"},
+		{transient: Transient{Length: 500 * time.Millisecond, Before: 300, After: 200}, want: "throughput is 300 txn/s for the first 500 ms, then 200 txn/s"},
 	} {
 		r := &result.Result{Committed: 1000, Unfinished: 1, OldestNS: 2e9, WindowNS: 5e9, Classes: []result.Class{{Aborted: c.aborted}}}
 		if !c.short {

@@ -5,13 +5,11 @@ import (
 	"time"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/note"
 )
 
-// Transient is a first part of the window whose mean differs from that of the rest. The zero value stands for none.
-type Transient struct {
-	Length        time.Duration
-	Before, After float64 // the means during and after it
-}
+// Transient is a first part of the window whose mean differs from that of the rest.
+type Transient = note.Transient
 
 // FindTransient detects an initial transient in the means of batches of the given length. The truncation point minimizes
 // the standard error of the remaining mean (MSER: White 1997, An effective truncation heuristic for bias reduction in
@@ -32,7 +30,7 @@ func FindTransient(values []float64, batch time.Duration) Transient {
 		return Transient{}
 	}
 	before, _ := stats.MeanAndSquares(values[:cut])
-	return Transient{time.Duration(cut) * batch, before, rest.Mean}
+	return Transient{Length: time.Duration(cut) * batch, Before: before, After: rest.Mean}
 }
 
 // AutocorrelationTime returns for how long a series of batches stays on one side of its mean, given their deviations from

@@ -13,9 +13,11 @@ const DriftingLatency = "latency still drifts, so a queue is at or near its capa
 
 // Backlog is the detail for a run whose unfinished requests matter.
 type Backlog struct {
-	Unfinished                    uint64
-	OldestNS                      int64
-	Grows, KeepAborting, OpenLoop bool
+	Unfinished             uint64
+	OldestNS               int64
+	Grows                  bool // old requests accumulated
+	Ages                   bool // their summed age grew more than it does in steady state
+	KeepAborting, OpenLoop bool
 }
 
 // String words the detail.
@@ -34,9 +36,15 @@ func (b Backlog) String() string {
 	}
 }
 
-// Transient returns the detail for a throughput that changed after the first part of the window.
-func Transient(first time.Duration, before, after float64) string {
-	return "throughput is " + units.Rate(before) + " txn/s for the first " + units.Time(int64(first)) + ", then " + units.Rate(after) + " txn/s"
+// Transient is a first part of the window whose mean differs from that of the rest. The zero value stands for none.
+type Transient struct {
+	Length        time.Duration
+	Before, After float64 // the means during and after it
+}
+
+// String words the detail for a transient of the throughput.
+func (t Transient) String() string {
+	return "throughput is " + units.Rate(t.Before) + " txn/s for the first " + units.Time(int64(t.Length)) + ", then " + units.Rate(t.After) + " txn/s"
 }
 
 // Ageing returns the detail for a backlog that may or may not grow without bound.

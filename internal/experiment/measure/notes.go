@@ -1,6 +1,9 @@
 package measure
 
 import (
+	"cmp"
+
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
@@ -33,8 +36,8 @@ func (s *Study) describe(r *result.Result, i int) {
 		r.AddNotes(note.ArrivalsRejected.With(note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
 	}
 	r.StoreOutcome()
-	if r.Unsteady != "" && !r.Faulted() {
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+	if o := r.Outcome(); o.Has(outcome.NotSteady) && !r.Faulted() {
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: cmp.Or(r.Evidence().Reason(), o.Kind())}))
 	}
 	for _, n := range predicted.TypedNotes() {
 		ofPlan := n.Kind == note.FaultInWarmup || n.Kind == note.FaultNotStarted && !r.Faulted()

@@ -47,7 +47,7 @@ func inconclusive(c *comparison) finding {
 
 func undecidedBy(caveats caveat.List) finding {
 	var marks []string
-	for _, same := range caveats.ByKind() {
+	for _, same := range caveats.ByKind(caveattext.Kinds()) {
 		marks = append(marks, caveattext.Mark(same[0].Kind))
 	}
 	return finding{state: undecided, reason: strings.Join(marks, ", "), caveats: caveats}

@@ -1,4 +1,5 @@
-// Package caveattext has the only wording of caveats: a mark for a table or a legend, and a sentence.
+// Package caveattext has the only wording of caveats: a mark for a table or a legend, and a sentence. To add a kind, have a
+// detector of package caveat or rank report it, and give it a row in kinds.go.
 package caveattext
 
 import (
@@ -9,57 +10,62 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/render/prose"
 )
 
-// Mark returns a few words for a kind of caveat. Its sentence begins with them.
-func Mark(kind caveat.Kind) string { return marks[kind] }
+// rowOf returns the zero row for a kind that a later release has stored.
+func rowOf(kind caveat.Kind) row {
+	if at := slices.IndexFunc(table, func(r row) bool { return r.kind == kind }); at >= 0 {
+		return table[at]
+	}
+	return row{}
+}
 
-var marks = map[caveat.Kind]string{
-	caveat.ClientLimit:     "client limit",
-	caveat.Failed:          "failed",
-	caveat.Unstable:        "unstable",
-	caveat.Collapsed:       "collapse",
-	caveat.NotRecovered:    "no recovery",
-	caveat.LastingLoss:     "lasting loss",
-	caveat.NoFault:         "no fault",
-	caveat.PhaseBacklog:    "backlog",
-	caveat.PhaseChange:     "other phase",
-	caveat.OwnHotSets:      "own hot sets",
-	caveat.Errors:          "failed requests",
-	caveat.Overloaded:      "overloaded",
-	caveat.FreshKeys:       "fresh keys",
-	caveat.NoPeak:          "no peak",
-	caveat.MissingClass:    "no commits",
-	caveat.NeverRan:        "class never ran",
-	caveat.GivenUp:         "gave up",
-	caveat.RolledBack:      "rollbacks",
-	caveat.OtherMix:        "other mix",
-	caveat.FewerWrites:     "fewer writes",
-	caveat.LongerDeadline:  "other deadline",
-	caveat.Weaker:          "weaker",
-	caveat.Async:           "async",
-	caveat.UnequalSettings: "unequal settings",
-	caveat.KeyHints:        "key hints",
-	caveat.FreeDecisions:   "free decisions",
-	caveat.FewerLatches:    "fewer latches",
-	caveat.TradeOff:        "trade-off",
-	caveat.OneSeed:         "one seed",
-	caveat.HiddenGroup:     "hidden by the total",
-	caveat.TooShort:        "too short",
-	caveat.Unsteady:        "not in steady state",
-	caveat.ShortWindow:     "short window",
-	caveat.LowerBound:      "lower bound",
-	caveat.MissedCondition: "condition missed",
-	caveat.Undefined:       "undefined",
-	caveat.UnequalLength:   "other length",
+// Kinds lists all kinds, in the order in which they are shown.
+func Kinds() (all []caveat.Kind) {
+	for _, r := range table {
+		all = append(all, r.kind)
+	}
+	return all
+}
+
+// Mark returns a few words for a kind of caveat. Its sentence begins with them.
+func Mark(kind caveat.Kind) string { return rowOf(kind).mark }
+
+// Severity returns that of the most serious caveat.
+func Severity(caveats caveat.List) note.Severity {
+	for _, c := range caveats {
+		if c.Critical || rowOf(c.Kind).critical || c.Kind == caveat.MissingClass && c.Group == "" {
+			return note.SeverityCritical
+		}
+	}
+	return note.SeverityWarning
+}
+
+// Stated divides the caveats by kind, without those that another caveat or one of the notes supersedes.
+func Stated(caveats caveat.List, notes ...note.Note) []caveat.List {
+	return slices.DeleteFunc(slices.Clone(caveats), func(c caveat.Caveat) bool {
+		_, noted := note.Find(notes, rowOf(c.Kind).yieldsTo)
+		return noted || slices.ContainsFunc(caveats, func(o caveat.Caveat) bool {
+			return c.FollowsFrom(o) && slices.Contains(rowOf(o.Kind).supersedes, c.Kind)
+		})
+	}).ByKind(Kinds())
+}
+
+// Restates reports whether the caveats take the place of a note of one of their runs.
+func Restates(caveats caveat.List, kind note.Kind) bool {
+	overrules := func(r row) bool { return slices.Contains(r.overrules, kind) }
+	return slices.ContainsFunc(table, overrules) || slices.ContainsFunc(caveats, func(c caveat.Caveat) bool {
+		return slices.Contains(rowOf(c.Kind).restates, kind) && (kind != note.ArrivalsRejected || c.Rejected > 0)
+	})
 }
 
 // Sentence describes the first of some caveats of one kind, followed by the advice, and names the other sides. Names are in
 // backquotes.
 func Sentence(same caveat.List, wording message.Renderer, advice string) string {
 	c := printable(same[0])
-	return prose.Capitalized(Mark(c.Kind)) + ": " + describe(c, wording) + input.Printable(advice) + "." + others(same)
+	return prose.Capitalized(Mark(c.Kind)) + ": " + rowOf(c.Kind).text(newStatement(c, wording)) + input.Printable(advice) + "." + others(same)
 }
 
 // Scope names the sides of some caveats, as in "occ (class long)".

@@ -1,7 +1,9 @@
 package caveattext
 
 import (
+	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/internal/analysis/caveat"
@@ -20,10 +22,18 @@ func TestEachKindIsStatedOnce(t *testing.T) {
 		"Gave up: `occ` (theta 0.9) abandoned 44% of class long, against 4.0% for `2pl`. Also affected: `to` (class short), 1 more configuration.",
 	}
 	var got []string
-	for _, same := range caveats.ByKind() {
+	for _, same := range Stated(caveats) {
 		got = append(got, Sentence(same, nil, ""))
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// A kind without a row would never be shown.
+func TestEveryKindHasARow(t *testing.T) {
+	source, err := os.ReadFile("../../analysis/caveat/caveat.go")
+	if declared := strings.Count(string(source), ` Kind = "`); err != nil || declared != len(table) {
+		t.Errorf("%d kinds are declared, but %d have a row (%v)", declared, len(table), err)
 	}
 }

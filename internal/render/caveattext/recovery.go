@@ -14,11 +14,11 @@ import (
 func onSeeds(some, all int) string { return fmt.Sprintf("on %d of %d seeds, ", some, all) }
 
 // unrecovered says how a side ended after its faults.
-func unrecovered(c caveat.Caveat, side string) string {
+func unrecovered(c statement) string {
 	if c.Seeds > 1 {
-		side = onSeeds(int(math.Round(c.Value*float64(c.Seeds))), c.Seeds) + side
+		c.side = onSeeds(int(math.Round(c.Value*float64(c.Seeds))), c.Seeds) + c.side
 	}
-	text := side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
+	text := c.side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
 	if c.Kind == caveat.Collapsed {
 		text += enclosed("; main overhead: ", Overhead(c.Backlog), "")
 	}

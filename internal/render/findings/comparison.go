@@ -124,17 +124,15 @@ func (w Writer) OfRanking(c *rank.Comparison) (all List) {
 // OfRuns returns the findings of runs that have the given caveats, and are not ranked.
 func (w Writer) OfRuns(set *runset.Set, caveats caveat.List) List {
 	notes := ofNotes(w.runs(set), caveats)
-	if slices.ContainsFunc(notes, func(f Finding) bool { return f.Note.Kind == note.RegionLoss }) {
-		caveats = caveats.Without(caveat.Async) // The note also says how much is at risk.
-	}
-	all := w.OfCaveats(caveats)
+	all := w.OfCaveats(caveats, notes.Notes()...)
 	all.add(skippedChecks, note.SeverityWarning, w.runs(set).Checks(result.CheckSkipped))
 	return append(all, notes...)
 }
 
-// OfCaveats returns a finding for each kind of caveat. The report of a search stores no more than these.
-func (w Writer) OfCaveats(caveats caveat.List) (all List) {
-	for _, same := range caveats.Distinct().ByKind() {
+// OfCaveats returns a finding for each kind of caveat, unless one of the notes supersedes it. The report of a search stores
+// only caveats.
+func (w Writer) OfCaveats(caveats caveat.List, notes ...note.Note) (all List) {
+	for _, same := range caveattext.Stated(caveats, notes...) {
 		c, advice := same[0], ""
 		switch {
 		case c.Advice == note.Changes{}:
@@ -143,7 +141,7 @@ func (w Writer) OfCaveats(caveats caveat.List) (all List) {
 		default:
 			advice = "; " + w.Wording.Render(c.Advice.Advise("use"))
 		}
-		f := Finding{Kind: string(c.Kind), Severity: same.Severity(), Scope: caveattext.Scope(same), Remedy: c.Advice, Text: caveattext.Sentence(same, w.Wording, advice)}
+		f := Finding{Kind: string(c.Kind), Severity: caveattext.Severity(same), Scope: caveattext.Scope(same), Remedy: c.Advice, Text: caveattext.Sentence(same, w.Wording, advice)}
 		if c.Scope != "" {
 			f.advice = input.Printable(advice)
 		}

@@ -28,7 +28,8 @@ type Finding struct {
 	Note     note.Note    // set if it is a note
 
 	// advice ends a sentence with the remedy. It is set for the caveats of a sweep, which has too many to state each in full.
-	advice string
+	advice     string
+	paraphrase string // replaces Text on a page or in a caption
 }
 
 // mark returns a few words for the kind.
@@ -38,12 +39,9 @@ func (f *Finding) mark() string {
 
 // sentence returns the text with a capital letter and a full stop.
 func (f *Finding) sentence() string {
-	text := strings.TrimSuffix(f.Text, ".") + departureEffects[f.Note.Args.Effect]
+	text := strings.TrimSuffix(cmp.Or(f.paraphrase, f.Text), ".") + departureEffects[f.Note.Args.Effect]
 	if f.Note.Category == note.Server { // It begins with a name, which must not be capitalized.
 		text = "protocol " + text
-	}
-	if detail, ok := strings.CutPrefix(text, "departure: "+f.Note.Args.Protocol+" "); ok { // A reader may not know the term.
-		text = "the model of " + prose.Quoted(f.Note.Args.Protocol) + " " + detail
 	}
 	return prose.BindUnits(prose.Capitalized(text)) + "."
 }

@@ -8,7 +8,9 @@ import (
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/internal/render/caveattext"
 	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
 	"interleave/reports/result"
 )
@@ -52,8 +54,11 @@ func ofNotes(w *runtext.Writer, caveats caveat.List) (all List) {
 			n.Text += w.Among(some, results)
 		}
 		f := Finding{Kind: string(n.Kind), Severity: note.SeverityOf(n), Scope: runset.Protocols(some), Remedy: n.Args.Changes, Text: n.Text, Note: n}
-		if caveats.Restates(n) || isRemark(n) && stated[n.Kind] {
+		if caveattext.Restates(caveats, n.Kind) || isRemark(n) && stated[n.Kind] {
 			f.Severity = note.SeverityDetail
+		}
+		if n.Kind == note.DesignDeparture && n.Args.Detail != "" { // The reader of a page may not know the term.
+			f.paraphrase = "the model of " + prose.Quoted(n.Args.Protocol) + " " + w.Wording.Render(some[0].Messages().Lookup(n.Args.Detail))
 		}
 		if isRemark(n) { // The others begin with their category.
 			f.Text = "note: " + f.Text

@@ -160,7 +160,7 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)
 		sentences := Headline(conclusion)
-		for _, same := range CaveatsOf(conclusion).Only(caveat.LowerBound).ByKind() {
+		for _, same := range caveattext.Stated(CaveatsOf(conclusion).Only(caveat.LowerBound)) {
 			sentences = append(sentences, caveattext.Sentence(same, nil, ""))
 		}
 		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
