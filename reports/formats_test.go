@@ -195,7 +195,7 @@ func TestPeaksInEveryFormat(t *testing.T) {
 		}
 	}
 	for text, want := range map[string][]string{
-		long.String():  {"2pl,1,ok,run,all,peak_clients,64,\n", "2pl,,,mean,all,peak_clients,64,0\n"},
+		long.String():  {"2pl,1,ok,run,all,peak_clients,64,,ok\n", "2pl,,,mean,all,peak_clients,64,0,\n"},
 		bench.String(): {" aborts/attempt 64 clients\n"},
 		strings.Join(strings.Fields(table.String()), " "): {"Search for the peak", "64 3,902 0% 16.4 ms 49.2 ms peak", "condition not met"},
 	} {

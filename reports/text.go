@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
@@ -59,9 +60,10 @@ func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []
 
 // CheckThresholds tests whether every run meets the thresholds, and describes the outcome in lines of at most
 // width columns. A run fails a threshold if its value is undefined or if the run itself is missing. Availability
-// metrics apply only to runs with a fault plan.
+// metrics apply only to runs with a fault plan. A threshold is not met either if a run is too short to decide it.
 func CheckThresholds(thresholds metric.Conjunction, results []*Result, width int) (text string, met bool) {
-	return summary.CheckThresholds(thresholds, results, width)
+	text, verdict := summary.CheckThresholds(thresholds, results, width)
+	return text, verdict == gate.Met
 }
 
 // Explain returns a line for each class of the run in which requests starved, and a last line on

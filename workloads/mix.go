@@ -204,7 +204,7 @@ func (m *mix) parseClass(text string, base class) error {
 	}
 	weight, err := strconv.ParseFloat(strings.TrimSpace(fields[1]), 64)
 	if err != nil || !(weight > 0 && weight <= 1e9) {
-		return fmt.Errorf("%s: weight %q: want a number above 0, up to 1e9", name, fields[1])
+		return fmt.Errorf("%s: weight %q: want a number above 0, up to 1e9, in %s", name, fields[1], ClassForm)
 	}
 	c := base
 	c.name = name

@@ -12,6 +12,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/steady"
 	"interleave/reports"
@@ -203,7 +204,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	reachedSerializably := false
 	for _, r := range results {
 		state := steady.Of(r)
-		reached := goal.MetBy(r) && state.Failure == nil && !state.BacklogGrows()
+		reached := gate.Meets(goal, r) && state.Failure == nil && !state.BacklogGrows()
 		isolation := judgeIsolation(r.Isolation, required)
 		e.Reached, e.Isolation = append(e.Reached, reached), append(e.Isolation, isolation)
 		e.Solved = e.Solved || reached && isolation.Allowed

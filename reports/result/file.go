@@ -34,7 +34,7 @@ type Finding struct {
 
 // Outcome is the verdict on the health of a run.
 type Outcome struct {
-	Kind     string   `json:"kind"`               // ok, unstable, failed, collapsed, overloaded, not-recovered, too-short, failed-requests, unsteady or short-window
+	Kind     string   `json:"kind"`               // ok, unstable, shut-out, failed, collapsed, overloaded, not-recovered, too-short, failed-requests, unsteady or short-window
 	Symptoms []string `json:"symptoms,omitempty"` // all that is wrong with the run; the first is the cause of its kind
 }
 

@@ -26,6 +26,11 @@ func (r *Result) Outcome() outcome.Outcome {
 	case r.LateClasses() != nil:
 		o |= outcome.LateClass
 	}
+	// In a shorter run, a client that waits throughout the window may yet be served.
+	conclusive := o.Has(outcome.GrowingBacklog) || r.Requests()-r.Unfinished >= metric.ConclusiveRounds*uint64(r.Settings().Clients)
+	if conclusive && !r.Verdict.Failed() && r.shutOut(all) > 0 {
+		o |= outcome.ShutOut
+	}
 	if r.failedOf(all) > outcome.MaxFailed {
 		o |= outcome.FailedRequests
 	}

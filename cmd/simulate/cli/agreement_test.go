@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/note"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/fuzzer"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
@@ -25,6 +26,7 @@ import (
 
 // outputs has what simulate report makes of some results.
 type outputs struct {
+	path  string
 	file  runresult.File
 	texts map[string]string // in lower case, without markup or line breaks
 	csv   string
@@ -50,7 +52,7 @@ func outputsOf(t *testing.T, path, metric string) *outputs {
 	csv, notes, _ := report("--format", "csv")
 	stored, _, _ := report("--format", "json")
 	return &outputs{
-		file: resultFile(t, stored), csv: csv,
+		path: path, file: resultFile(t, stored), csv: csv,
 		texts: map[string]string{
 			"terminal": plainWords(terminal), "report": plainWords(html.UnescapeString(markup.ReplaceAllString(firstScreen, ""))),
 			"captions": plainWords(textOfFiles(t, dir+"/figures/captions.txt")), "notes of CSV": plainWords(notes),
@@ -68,10 +70,11 @@ var denials = []struct {
 	conditions []string
 }{
 	{regexp.MustCompile(`overloaded`), []string{"overloaded < 1"}},
-	{regexp.MustCompile(`overloaded: `), []string{"starved_worst < 1%"}},
+	{regexp.MustCompile(`overloaded: [^.]*% late`), []string{"starved_worst < 1%"}},
 	{regexp.MustCompile(`unstable|livelocked|collapse`), []string{"unstable < 1", "unsteady < 1", "p50 < 1000h"}},
+	{regexp.MustCompile(`shut out: `), []string{"shut_out < 1", "starved < 0.1%"}},
 	{regexp.MustCompile(`collapse`), []string{"collapsed < 1"}},
-	{regexp.MustCompile(`no recovery:|collapse|still d`), []string{"recovery_ns < 1000h"}},
+	{regexp.MustCompile(`no recovery:|ends up serving|collapse|still d`), []string{"recovery_ns < 1000h"}},
 	{regexp.MustCompile(`not in steady state`), []string{"unsteady < 1"}},
 	{regexp.MustCompile(`% of (its|the) requests`), []string{"failed < 1%", "p99 < 1000h"}},
 }
@@ -108,11 +111,69 @@ func (o *outputs) contradictions() (all []string) {
 			all = append(all, "JSON, CSV and --require differ in "+name)
 		}
 	}
+	if !strings.Contains(o.csv, ","+o.file.Outcomes[0].Kind+"\n") {
+		all = append(all, "JSON and CSV differ in the outcome")
+	}
 	if !healthy && !slices.ContainsFunc(o.file.Findings, func(f runresult.Finding) bool { return caveattext.Mark(caveat.Kind(f.Kind)) != "" }) {
 		all = append(all, "no caveat states the outcome "+o.file.Outcomes[0].Kind)
 	}
 	return all
 }
+
+var runCommandText = regexp.MustCompile(`(?m)simulate run --(.*\\\n)*.*$`)
+
+// refusedSuggestions returns the errors of the commands that report and compare suggest, with and without each remedy. others
+// are the texts of further commands.
+func (o *outputs) refusedSuggestions(others ...string) (all []string) {
+	summary, _, _ := command(nil, "", "report", o.path)
+	details, _, _ := command(nil, "", "report", o.path, "--details")
+	try := func(c shell.Command) {
+		args := append(shell.Split(c.Without("follow").String())[1:], "--print-spec")
+		if _, errs, code := command(nil, "", args...); code != exitOK {
+			all = append(all, fmt.Sprintf("%v is refused: %s", c, errs))
+		}
+	}
+	for _, text := range runCommandText.FindAllString(strings.Join(append(others, summary, details), "\n"), -1) {
+		try(shell.ParseCommand(strings.ReplaceAll(text, "\\\n", "")))
+	}
+	for _, f := range o.file.Findings {
+		// The remedy of a finding must at least suit the row that it names first.
+		at := slices.IndexFunc(o.file.Runs, func(r *reports.Result) bool { return f.Scope == nil || r.Protocol() == f.Scope[0] })
+		remedied := shell.ParseCommand(o.file.Runs[max(at, 0)].Command)
+		for _, change := range f.Remedy.List() {
+			remedied = remedied.Without(change.Setting)
+		}
+		flags, _, _ := strings.Cut(f.Remedy.String(), " without ")
+		try(shell.ParseCommand(remedied.String() + " " + flags))
+	}
+	return all
+}
+
+var assessedRow = regexp.MustCompile(`(?m)^\W+(\w+ latency|starved share) .*  (regression|improvement|not comparable)$`)
+
+// contradictionsWith compares two results in both directions. A value that meets no bound must not decide for its side.
+func (o *outputs) contradictionsWith(other *outputs) (all []string) {
+	forward, _, _ := command(nil, "", "compare", o.path, other.path)
+	backward, _, _ := command(nil, "", "compare", other.path, o.path)
+	for _, c := range []struct {
+		text     string
+		old, new *outputs
+	}{{forward, o, other}, {backward, other, o}} {
+		for _, row := range assessedRow.FindAllStringSubmatch(plainSpaces.Replace(c.text), -1) {
+			better, worse := c.new, c.old
+			if row[2] == "regression" {
+				better, worse = worse, better
+			}
+			gate := strings.Fields(row[1])[0] + map[bool]string{true: " < 1000h", false: " < 1%"}[strings.HasSuffix(row[1], "latency")]
+			if row[2] != "not comparable" && !better.meets(gate) && worse.meets(gate) {
+				all = append(all, fmt.Sprintf("%s is a %s, although the better side does not meet %s", row[1], row[2], gate))
+			}
+		}
+	}
+	return append(all, o.refusedSuggestions(forward, backward)...)
+}
+
+var plainSpaces = strings.NewReplacer("\u00a0", " ")
 
 // heavyRun draws a short run near or beyond its capacity, which few cases of the fuzzer are.
 func heavyRun(seed int) string {
@@ -125,11 +186,18 @@ func heavyRun(seed int) string {
 			"--replication quorum --rate 400 --clients 200 --fault surge=6:clients@700ms+300ms", "--replication quorum --rate 1200 --fault surge=2:clients@1s+200ms",
 			"--clients 300 --think exp:700ms --fault slow-disk=30:n1@800ms+300ms", "--rate 200 --fault crash:n1@1s",
 		},
-		{"", "", "--max-attempts 3", "--deadline 300ms", "--mpl 8", "--classes hi:1:ops=4;lo:1:ops=4 --priority hi=1"},
+		{"", "", "--max-attempts 3", "--deadline 300ms", "--classes hi:1:ops=4;lo:1:ops=4 --priority hi=1"},
 	} {
 		line += " " + choices[random.IntN(len(choices))]
 	}
 	return line
+}
+
+func admissionOrder(line string) string {
+	if strings.Contains(line, "--priority") {
+		return "priority"
+	}
+	return "lifo"
 }
 
 func simulatedOutputs(t *testing.T, args ...string) *outputs {
@@ -156,9 +224,14 @@ func TestOutputsAgree(t *testing.T) {
 		if err != nil || reports.WriteJSON(&stored, []*reports.Result{r}, "") != nil {
 			t.Fatal(err)
 		}
-		for _, o := range []*outputs{outputsOf(t, saved(t, "results.json", stored.String()), ""), simulatedOutputs(t, strings.Fields(heavyRun(n))...)} {
+		heavy := func(flags string) *outputs { return simulatedOutputs(t, strings.Fields(heavyRun(n)+flags)...) }
+		fifo, reordered := heavy(" --mpl 8"), heavy(" --mpl 8 --admission-order "+admissionOrder(heavyRun(n)))
+		if problems := fifo.contradictionsWith(reordered); problems != nil {
+			t.Errorf("%s:\n%s", reordered.file.Runs[0].Command, strings.Join(problems, "\n"))
+		}
+		for _, o := range []*outputs{outputsOf(t, saved(t, "results.json", stored.String()), ""), heavy(""), reordered} {
 			t.Log("outcome:", o.file.Outcomes[0].Kind)
-			if problems := o.contradictions(); problems != nil {
+			if problems := append(o.contradictions(), o.refusedSuggestions()...); problems != nil {
 				t.Errorf("%s:\n%s", o.file.Runs[0].Command, strings.Join(problems, "\n"))
 			}
 		}
@@ -193,7 +266,7 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 		{skewed + "--protocol 2pl-nowait --theta 0.99 --fresh-keys", "retries escape the contended keys", "failed = 0", "abort_ratio < 50%"},
 		{cutOff + "--rate 100", "a fault is still in effect", "failed = 0", "p99 < 50ms"},
 		{cutOff + "--rate 20", "a fault is still in effect", "unstable < 1", "p99 < 50ms"},
-		{skewed + "--protocol 2pl-waitdie --clients 200 --mpl 8 --admission-order lifo --duration 2s", "too short", "p50 < 1h", "p99 < 1h"},
+		{skewed + "--protocol 2pl-waitdie --clients 200 --mpl 8 --admission-order lifo --duration 2s", "too short", "failed = 0", "p50 < 1h"},
 	} {
 		o := simulatedOutputs(t, strings.Fields(c.line)...)
 		for name, text := range o.texts {

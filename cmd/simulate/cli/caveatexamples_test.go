@@ -43,6 +43,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.ClientLimit:     {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
 	caveat.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
 	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Unstable = true }},
+	caveat.ShutOut:         {flaw: shutsOut},
 	caveat.Collapsed:       {flaw: endsIn(runresult.Collapsed)},
 	caveat.NotRecovered:    {flaw: endsIn(runresult.Draining)},
 	caveat.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakNone }},
@@ -125,6 +126,15 @@ func (e caveatExample) keys(format string) string {
 		return "zipfian" + fmt.Sprintf(format, "fresh-keys", true)
 	}
 	return "uniform"
+}
+
+// shutsOut makes one client wait throughout the window of a long run.
+func shutsOut(r *reports.Result) {
+	r.Unfinished, r.OldestNS, r.Starvation = 1, r.WindowNS, &runresult.Starvation{Rule: runresult.RuleOvertaken, Unfinished: 1}
+	r.Classes[1].Unfinished, r.Classes[1].UnfinishedHistogram = 1, percentile.Of(r.WindowNS).Encode()
+	for _, k := range []*reports.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
+		k.LatencyHistogram = percentile.Of(slices.Repeat([]int64{k.Latency.MaxNS}, int(k.Committed))...).Encode()
+	}
 }
 
 func transient(r *reports.Result) {

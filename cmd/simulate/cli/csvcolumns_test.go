@@ -18,6 +18,7 @@ func TestPositionsOfCSVColumns(t *testing.T) {
 		"--protocol 2pl --distribution uniform --param victim=oldest,youngest":    "protocol,2pl.victim," + fixed,
 		"--protocol 2pl --workload ycsb,bank --distribution uniform":              "protocol,workload,keys," + fixed,
 	} {
+		want += ",outcome"
 		args := words(t, "run --requests 4 --warmup 0s --clients 2 --replication quorum --jobs 1 "+flags)
 		if got := splitLines(stdoutOf(t, append(args, "--format", "csv")...))[0]; got != want {
 			t.Errorf("%s: columns %s, want %s", flags, got, want)

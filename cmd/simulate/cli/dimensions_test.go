@@ -195,7 +195,7 @@ func TestAblation(t *testing.T) {
 	if got := columnOf(t, wide, "row") + " " + columnOf(t, wide, "row_position"); got != "Base|'+Pipe|'+Parallel 1|2|3" {
 		t.Errorf("got the rows %s", got)
 	}
-	if long, _, _ := command(linear, stored, "report", "-", "--format", "csv"); !regexp.MustCompile(`difference,all,throughput,2400,.*'\+Pipe,2\n`).MatchString(long) {
+	if long, _, _ := command(linear, stored, "report", "-", "--format", "csv"); !regexp.MustCompile(`difference,all,throughput,2400,.*'\+Pipe,2,\n`).MatchString(long) {
 		t.Errorf("want the difference from the first row in\n%s", long)
 	}
 	if ratios, _, _ := command(linear, stored, "report", "-", "--relative-to", "+Pipe"); !regexp.MustCompile(`\nBase .* 0.500×.*\n\+Pipe .* 1.00×\n`).MatchString(ratios) {

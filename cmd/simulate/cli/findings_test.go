@@ -60,10 +60,11 @@ func testOutcomes(t *testing.T) {
 		words, gate string
 	}{
 		runoutcome.NoProgress:     {func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked }, "livelock", "unstable<1"},
+		runoutcome.ShutOut:        {shutsOut, "shut out:", "starved<1%"},
 		runoutcome.GrowingBacklog: {caveatExamples[caveat.Unstable].flaw, "does not sustain", "unstable<1"},
 		runoutcome.FailedCheck:    {caveatExamples[caveat.Failed].flaw, "failed", ""}, // the command fails without a condition
 		runoutcome.Collapse:       {endsIn(runresult.Collapsed), "collapse:", "unstable<1"},
-		runoutcome.OverCapacity:   {endsIn(runresult.Overloaded), "no recovery:", "overloaded<1"},
+		runoutcome.OverCapacity:   {endsIn(runresult.Overloaded), "overloaded:", "overloaded<1"},
 		runoutcome.NoRecovery:     {endsIn(runresult.Draining), "no recovery:", "recovery_ns<1h"},
 		runoutcome.TooShort:       {caveatExamples[caveat.TooShort].flaw, "too short:", "unstable<1"},
 		runoutcome.MostlyLate:     {func(r *reports.Result) { r.Starvation = lateRequests(9000) }, "overloaded:", "starved<1%"},

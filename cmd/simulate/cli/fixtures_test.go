@@ -159,11 +159,7 @@ func TestStoredMeasurementProcedures(t *testing.T) {
 		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
 			t.Errorf("the slices have the windows %v, want four", windows)
 		}
-		files := "results unchanged"
-		if filepath.Dir(unfinished) == "0.10.0" { // Even the layout of its reports is still the current one.
-			files = "identical contents"
-		}
-		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", files)
+		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "results unchanged")
 
 		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
 		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -24,6 +25,7 @@ import (
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/figures"
 	runresult "interleave/reports/result"
@@ -220,9 +222,11 @@ func (o *output) checkThresholds(results []*reports.Result) {
 		return
 	}
 	noteLostPercent(o.env, metric.Threshold, thresholds.String())
-	text, met := reports.CheckThresholds(thresholds, results, o.env.terminal.width)
-	if !met {
+	text, verdict := summary.CheckThresholds(thresholds, results, o.env.terminal.width)
+	if verdict == gate.Missed {
 		o.env.fail()
+	} else if verdict == gate.Inconclusive && o.env.exitCode == 0 {
+		o.env.exitCode = exitInconclusive
 	}
 	_, _ = io.WriteString(o.env.err, input.PrintableLines(text))
 }

@@ -202,5 +202,5 @@ func (s source) columnReference(w io.Writer) {
 func wideReference(w io.Writer) {
 	var header strings.Builder
 	_ = export.WriteWideCSV(&header, nil) // A strings.Builder does not fail.
-	paragraph(w, codeList(strings.Split(strings.TrimSpace(header.String()), ","))+".")
+	paragraph(w, codeList(strings.Split(strings.TrimSuffix(header.String(), ",outcome\n"), ","))+".")
 }

@@ -163,8 +163,11 @@ func TestReleasedCSV(t *testing.T) {
 		}
 		stored := splitLines(stdoutOf(t, "report", release+"/results.json", "--format", format))
 		fresh := stdoutOf(t, "run", "--spec", release+"/spec.yaml", "--jobs", "1", "--format", format)
-		if head := splitLines(fresh)[0]; head != want[0] {
+		if head := splitLines(fresh)[0]; head != want[0]+",outcome" {
 			t.Errorf("columns: %s, want %s", head, want[0])
+		}
+		for i, row := range stored {
+			stored[i] = row[:strings.LastIndex(row, ",")] // without the outcome
 		}
 		for _, row := range want {
 			if !slices.Contains(stored, row) {

@@ -84,7 +84,8 @@ func TestSweepOfParameterWithoutEffect(t *testing.T) {
 			out, errs, code := command(sim.Run, "figures: none", args...)
 			var values []string
 			for _, row := range splitLines(out)[1:] {
-				values = append(values, row[strings.LastIndex(row, ",")+1:])
+				cells := strings.Split(row, ",")
+				values = append(values, cells[len(cells)-2]) // the last is the outcome
 			}
 			if code != exitOK || strings.Join(values, " ") != c.values {
 				t.Errorf("%s: exit %d and rows with %q, want %s: %s", c.flags, code, values, c.values, errs)

@@ -25,9 +25,9 @@ func TestWideCSVAppendsSweptSettings(t *testing.T) {
 		}
 		var appended []string
 		for _, row := range rows {
-			appended = append(appended, row[released:]...)
+			appended = append(appended, row[released:len(row)-1]...)
 		}
-		if rows[0][released-1] != "command" || !slices.Equal(appended, want) {
+		if rows[0][released-1] != "command" || rows[0][len(rows[0])-1] != "outcome" || !slices.Equal(appended, want) {
 			t.Errorf("%s: after the column %s come %q, want %q after command", flags, rows[0][released-1], appended, want)
 		}
 	}

@@ -1,7 +1,6 @@
 package caveat
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -18,6 +17,12 @@ type Ending struct {
 	Reason  result.LossReason   `json:"reason,omitempty"`   // why service stayed worse, if all runs have the same reason
 	Loss    *result.LastingLoss `json:"loss,omitempty"`     // the mean throughputs, if all are closed loops with a lasting loss
 	KeepsUp bool                `json:"keeps_up,omitempty"` // true if the final backlog and throughput look normal
+}
+
+// ofRecovery has the kind for runs whose service stayed worse. It has the name of their outcome.
+var ofRecovery = map[result.Recovery]Kind{
+	result.Collapsed: Collapsed, result.Overloaded: Overloaded, result.Draining: NotRecovered, result.StillDegraded: NotRecovered,
+	result.Recovered: LastingLoss, result.NoBaseline: LastingLoss, "": NotRecovered,
 }
 
 // recovery returns the caveat of a side that did not fully recover from its faults, or whose runs cannot tell.
@@ -44,7 +49,7 @@ func (s Side) unrecovered(runs []*result.Result) Caveat {
 	}
 	end.KeepsUp = b != nil && float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate)
 	c := Caveat{Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
-	c.Kind = cmp.Or(map[result.Recovery]Kind{result.Collapsed: Collapsed, result.Recovered: LastingLoss, result.NoBaseline: LastingLoss}[end.Verdict], NotRecovered)
+	c.Kind, c.Critical = ofRecovery[end.Verdict], end.Verdict == result.Overloaded
 	// Time may tell, unless a fault or its effect on the leaders remains.
 	lasts := end.Reason == result.LastingFault || end.Reason == result.DisplacedLeaders
 	undecided := end.Verdict == result.Draining || end.Verdict == result.StillDegraded && !lasts

@@ -25,8 +25,8 @@ type Side struct {
 // Of returns the caveats that a side has whatever it is compared with.
 func Of(s Side) List {
 	state := steady.Of(s.Runs...)
-	all := slices.Concat(s.clientLimit(), s.steadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(), s.neverRan(), s.peak(),
-		s.phaseBacklog(), s.phaseChange(), s.ownHotSets())
+	all := slices.Concat(s.clientLimit(), s.shutOut(state), s.steadiness(state), s.overload(state), s.noFault(), s.freshKeys(), s.recovery(), s.losses(),
+		s.neverRan(), s.peak(), s.phaseBacklog(), s.phaseChange(), s.ownHotSets())
 	for i := range all {
 		all[i].Side = s.Name
 		if s.Runs[0].Phases != nil && conflictsWithPhases(all[i].Advice) {
@@ -94,6 +94,21 @@ func (s Side) steadiness(state steady.State) List {
 		c.Advice = state.Remedy
 		c.Evidence, _ = state.Evidence.NoteOf(note.Unsteady)
 	}
+	return List{c}
+}
+
+// shutOut returns a caveat if some clients are never served. It has their mean number, in the runs that have any.
+func (s Side) shutOut(state steady.State) List {
+	if !state.Has(outcome.ShutOut) {
+		return nil
+	}
+	c := Caveat{Kind: ShutOut, Clients: s.Runs[0].Settings().Clients}
+	runs := s.showing(outcome.ShutOut, &c)
+	for _, r := range runs {
+		clients, _ := r.Measure(metric.All, metric.ShutOut)
+		c.Value += clients / float64(len(runs))
+	}
+	c.Detail = runset.StarvationCause(groupIn(runs[0], ""))
 	return List{c}
 }
 

@@ -25,6 +25,7 @@ const (
 	Starved      = "starved"
 	StarvedWorst = "starved_worst"
 	StarvedCount = "starved_count"
+	ShutOut      = "shut_out"
 	Late         = "late"
 	Failed       = "failed"
 )

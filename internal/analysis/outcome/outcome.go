@@ -13,6 +13,7 @@ type Outcome uint16
 // The symptoms, from the most serious to the least.
 const (
 	NoProgress     Outcome = 1 << iota // the run stopped completing requests
+	ShutOut                            // some clients of a closed loop are never served
 	GrowingBacklog                     // without a fault, the backlog grows without bound
 	FailedCheck                        // the run failed a check, or reached a limit
 	Collapse                           // after its faults, it no longer serves a load that it served before
@@ -45,6 +46,7 @@ const MaxFailed = 0.01
 // names has the name of each symptom, and the kind of outcome that it causes.
 var names = [...]struct{ symptom, kind string }{
 	{"no-progress", "unstable"},
+	{"shut-out", "shut-out"},
 	{"growing-backlog", "unstable"},
 	{"failed-check", "failed"},
 	{"collapse", "collapsed"},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/runset"
@@ -76,12 +77,7 @@ func caveatsAmong(variants []Variant) (all caveat.List) {
 }
 
 // FlatteredBy returns the symptoms that make v's value look better than its runs are.
-func (v *Variant) FlatteredBy() (symptoms outcome.Outcome) {
-	for _, r := range v.Runs {
-		symptoms |= r.Hides(v.By.Metric())
-	}
-	return symptoms
-}
+func (v *Variant) FlatteredBy() outcome.Outcome { return gate.Flatters(v.By.Metric(), v.Runs...) }
 
 func (v *Variant) side() caveat.Side { return caveat.Side{Name: v.PlainName, Runs: v.Runs} }
 

@@ -12,7 +12,7 @@ type Outcome int
 const (
 	Uncontested Outcome = iota // there are no two variants to compare
 	Unranked                   // no variant is ranked
-	Untested                   // there is too little data: a value or a confidence interval is missing, or a value is a lower bound
+	Untested                   // there is too little data: a value or a confidence interval is missing, or a value is biased or a lower bound
 	Tie                        // all differences from the best value are negligible
 	Undecided                  // the values differ, but no variant or group has a significant lead
 	Decided                    // one variant leads, or several share the lead
@@ -43,6 +43,9 @@ func (conf *Configuration) Standing() Standing {
 	case len(rivals) > 1:
 		var leaders int
 		s.Outcome, leaders = outcomeOf(rivals, conf.beats)
+		if leaders > 0 && rivals[0].FlatteredBy() != 0 {
+			s.Outcome, leaders = Untested, 0
+		}
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
 	}
 	return s

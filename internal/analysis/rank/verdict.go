@@ -93,10 +93,10 @@ func (c *Conclusion) TradeOff(others []*Conclusion) (at int, ok bool) {
 	return at, highest != nil
 }
 
-// FairWinner returns the variant that beats all others, or nil if there is none, if a symptom flatters its value, or if a
-// contender that is not ranked has a better one.
+// FairWinner returns the variant that beats all others, or nil if there is none, or if a contender that is not ranked has a
+// better value.
 func (s Standing) FairWinner() *Variant {
-	if s.Best() == "" || s.Leaders[0].FlatteredBy() != 0 || s.passedOver() != nil {
+	if s.Best() == "" || s.passedOver() != nil {
 		return nil
 	}
 	return &s.Leaders[0]

@@ -25,7 +25,7 @@ const (
 	VersionsDiffer                      // worse, but under another cost model or other defaults
 	DefinitionsDiffer                   // the two sides define the metric differently
 	LoadsDiffer                         // not tested: the metric depends on the load, and a search chose another one
-	NotComparable                       // the sides differ in their work or their guarantees, or the new one is unstable
+	NotComparable                       // the sides differ in their work or their guarantees, the new one is unstable, or the better value is biased
 	GroupLoses                          // the total is significantly better, but a class or a zone is worse
 	TradeOff                            // significantly fewer requests starve, but they wait much longer
 	OneSided                            // not tested: the user has named a metric that only one side has
@@ -149,7 +149,7 @@ func (c *Change) discount(amount float64) {
 func (c *Change) estimatePaired(pairs []pair) {
 	var differences []float64
 	for _, p := range pairs {
-		differences = append(differences, c.scaled(p.new)-c.scaled(p.old))
+		differences = append(differences, c.scaled(p.new, c.floor)-c.scaled(p.old, c.floor))
 	}
 	var squares float64
 	c.shift, squares = stats.MeanAndSquares(differences)
@@ -180,7 +180,7 @@ func (c *Change) estimateUnpaired(pairs []pair) {
 	summarize := func(runs []*result.Result) (mean, squares float64) {
 		var values []float64
 		for _, r := range runs {
-			values = append(values, c.scaled(r))
+			values = append(values, c.scaled(r, c.floor))
 		}
 		return stats.MeanAndSquares(values)
 	}
@@ -339,8 +339,16 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 
 // HalfWidth returns the half-width of the uncorrected 95% confidence interval of the change. For a metric that
 // is tested on a logarithmic scale, the interval is asymmetric, and HalfWidth returns the side that points
-// towards the old value.
+// towards the old value. If some values are below the resolution, that test is about the floor instead of them, so the
+// interval is that of the plain difference.
 func (c *Change) HalfWidth() float64 {
+	was, is := sides(c.pairs)
+	floored := func(r *result.Result) bool { v, defined := c.of(r); return defined && v < c.floor }
+	if c.resolution != nil && slices.ContainsFunc(slices.Concat(was, is), floored) {
+		plain := *c.Metric
+		plain.resolution = nil
+		return new(plain.change(c.pairs)).HalfWidth()
+	}
 	half := stats.Student95(c.DF) * c.err
 	if c.resolution == nil {
 		return half + c.Allowance + c.bias

@@ -311,6 +311,8 @@ func (rep *Report) conclude(run *ChangedConfiguration) {
 		rep.Findings = append(rep.Findings, found(Regressed, worse))
 	} else if large := run.where((*Change).fails); large != nil {
 		rep.Unconfirmed = append(rep.Unconfirmed, found(LargeLoss, large))
+	} else if run.biased != nil {
+		rep.Unconfirmed = append(rep.Unconfirmed, found(BiasedSide, run.biased))
 	} else {
 		run.Possible = run.where((*Change).suspect)
 		run.Tolerated = run.where(func(c *Change) bool { return c.tolerated })

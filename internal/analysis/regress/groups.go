@@ -102,8 +102,8 @@ func (c *Change) withinSamplingError(pairs []pair) bool {
 		if !c.worsened() {
 			fast, slow = slow, fast
 		}
-		consistent = consistent && tail.scaled(slow) > tail.scaled(fast)
-		shifted = shifted && median.scaled(slow) > tail.scaled(fast)
+		consistent = consistent && tail.scaled(slow, 1) > tail.scaled(fast, 1)
+		shifted = shifted && median.scaled(slow, 1) > tail.scaled(fast, 1)
 	}
 	switch fewest := min(commits[0], commits[1]); {
 	case c.Share:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/caveat"
+	"interleave/internal/analysis/gate"
 	"interleave/reports/result"
 )
 
@@ -81,17 +82,22 @@ func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
 	if otherWork && !failed && (!r.work.repair || r.where((*Change).fails) != nil) {
 		failures = append(failures, r.work.Caveat)
 	}
-	_, wasUnstable := r.caveatOf(OldSide, caveat.Unstable, caveat.Failed)
-	if c, unstable := r.caveatOf(NewSide, caveat.Unstable); unstable && !wasUnstable {
+	_, wasUnstable := r.caveatOf(OldSide, caveat.ShutOut, caveat.Unstable, caveat.Failed)
+	if c, unstable := r.caveatOf(NewSide, caveat.ShutOut, caveat.Unstable); unstable && !wasUnstable {
 		failures = append(failures, c)
 	}
-	_, disqualified := r.caveatOf(NewSide, caveat.Failed, caveat.Unstable, caveat.NoPeak, caveat.Weaker, caveat.Async)
+	_, disqualified := r.caveatOf(NewSide, caveat.Failed, caveat.ShutOut, caveat.Unstable, caveat.NoPeak, caveat.Weaker, caveat.Async)
 	gainsCount := !failed && !disqualified && failures == nil
 	// Giving up more requests is no excuse for serving the others worse.
 	lossesCount := !otherWork || r.work.Kind == caveat.GivenUp && r.work.Side == NewSide
 	for i := range r.Changes {
 		switch c := &r.Changes[i]; {
 		case !gainsCount && c.Assessment == Improvement, !lossesCount && (c.fails() || c.suspect() || c.tolerated):
+			c.Assessment, c.tolerated = NotComparable, false
+		case c.owedToBias() && (c.Assessment == Improvement || c.fails() || c.suspect() || c.tolerated):
+			if c.fails() || c.Assessment == Improvement { // The gain may hide a loss.
+				r.biased = append(r.biased, c)
+			}
 			c.Assessment, c.tolerated = NotComparable, false
 		case c.Assessment == Improvement && r.where(c.hides) != nil:
 			c.Assessment = GroupLoses
@@ -106,14 +112,25 @@ func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
 	return failures
 }
 
+// owedToBias reports whether the side with the better value understates it, and the other side does not.
+func (c *Change) owedToBias() bool {
+	worse, better := sides(c.pairs)
+	if c.worsened() {
+		worse, better = better, worse
+	}
+	return gate.Flatters(c.id, better...) != 0 && gate.Flatters(c.id, worse...) == 0
+}
+
 // failFor turns a caveat of a configuration into a finding.
 func (rep *Report) failFor(run *ChangedConfiguration, c caveat.Caveat) {
 	f := newFinding(DifferentWork, run.New...)
-	if c.Kind == caveat.Unstable {
+	if c.Kind == caveat.ShutOut || c.Kind == caveat.Unstable {
 		f.Kind = BecameUnstable
 	}
 	f.Caveat = c
-	run.Caveats = slices.DeleteFunc(run.Caveats, func(o caveat.Caveat) bool { return o.Kind == c.Kind && o.Group == c.Group })
+	run.Caveats = slices.DeleteFunc(run.Caveats, func(o caveat.Caveat) bool {
+		return o.Kind == c.Kind && o.Group == c.Group || f.Kind == BecameUnstable && o.Kind == caveat.Unstable
+	})
 	// Other costs or defaults can overload a system or shift its mix, but they do not break a transaction.
 	broken := c.Side == NewSide && (c.Kind == caveat.MissingClass || c.Kind == caveat.RolledBack)
 	if rep.Comparable() || broken {

@@ -239,12 +239,12 @@ func intervalQuantile(r *result.Result) float64 {
 	return stats.Student95(r.Confidence.Batches - 1)
 }
 
-// scaled returns the run's value as it is tested: its logarithm if the metric has a resolution, and otherwise
-// the value itself.
-func (m *Metric) scaled(r *result.Result) float64 {
+// scaled returns the run's value as it is tested: its logarithm if the metric has a resolution, and otherwise the value
+// itself. All runs of a test must have the same floor, or else it would find the difference between their resolutions.
+func (m *Metric) scaled(r *result.Result, floor float64) float64 {
 	v, _ := m.of(r)
 	if m.resolution != nil {
-		return math.Log(max(v, m.resolution(r)))
+		return math.Log(max(v, floor))
 	}
 	return v
 }

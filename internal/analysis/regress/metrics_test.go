@@ -108,7 +108,18 @@ func TestValuesOfFaultMetrics(t *testing.T) {
 	if old, new := recovery.Censored(); old || !new {
 		t.Errorf("censored: old %v, new %v; want only the run that did not recover", old, new)
 	}
-	expect(t, "shift", outage(&result.UnavailableMetric).change([]pair{{edited(brief), edited(lasting)}}).shift, math.Log(2e8))
+	expect(t, "shift", outage(&result.UnavailableMetric).change([]pair{{edited(brief), edited(lasting)}}).shift, math.Log(2e8)-math.Log(20))
+}
+
+// The floor of the degraded time is the unavailable time, which triples here on every seed.
+func TestIntervalDescribesItsChange(t *testing.T) {
+	run := func(unavailable, degraded int64) *result.Result {
+		return edited(crashed(result.Availability{Baseline: 1, UnavailableNS: unavailable * 1e6, DegradedNS: new(degraded * 1e6)}))
+	}
+	c := outage(&result.DegradedMetric).change([]pair{{run(500, 13), run(1500, 94)}, {run(500, 11), run(1500, 20)}, {run(500, 20), run(1500, 13)}})
+	if c.shift != 0 || c.HalfWidth() < c.Difference {
+		t.Errorf("a change of %v has the shift %v and the half-width %v", c.Difference, c.shift, c.HalfWidth())
+	}
 }
 
 func TestValuesOfClassTails(t *testing.T) {

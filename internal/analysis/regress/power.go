@@ -79,7 +79,7 @@ func (c Change) forecast(runs []*result.Result, family int) Power {
 	}
 	values := make([]float64, len(runs))
 	for i, r := range runs {
-		values[i] = c.scaled(r)
+		values[i] = c.scaled(r, c.floor)
 	}
 	_, squares := stats.MeanAndSquares(values)
 	between := 2 * squares / float64(c.DF) / float64(len(runs))

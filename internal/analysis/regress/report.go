@@ -69,7 +69,8 @@ const (
 	SlowerProgram                     // the new program takes more CPU time
 	NoPeak                            // no load is sustained and meets the condition of a peak any more
 	DifferentWork                     // the sides differ in which requests they commit
-	BecameUnstable                    // the new side does not sustain a load that the old one did
+	BecameUnstable                    // the new side does not sustain a load that the old one did, or shuts clients out
+	BiasedSide                        // metrics differ, but the side with the better values understates them
 )
 
 // Finding is one reason why a comparison does not pass.
@@ -97,6 +98,7 @@ type ChangedConfiguration struct {
 	Caveats caveat.List // of both sides, without those that are findings
 	pairs   []pair
 	work    workChange
+	biased  []*Change // the changes that a bias of one side may explain
 
 	// These are set only if the configuration has neither a regression nor a large loss.
 	Possible  []*Change // the unconfirmed losses

@@ -5,7 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/steady"
 	"interleave/reports/result"
 )
@@ -15,15 +17,16 @@ type ThresholdCheck struct {
 	Checked  int    // the number of runs to which the threshold applies
 	Unsteady int    // the number of runs that meet it, but are not in steady state
 	Misses   []Miss // the farthest from the bound first
+	Doubts   []Miss // the runs for which it is inconclusive
 }
 
-// Miss is a run that misses a threshold.
+// Miss is a run that does not meet a threshold.
 type Miss struct {
-	Run        *result.Result
-	Value      float64
-	Defined    bool
-	Overloaded bool    // the run misses the threshold whatever its value; see metric.FailsByOverload
-	excess     float64 // the distance from the bound
+	Run     *result.Result
+	Value   float64
+	Defined bool
+	Bias    outcome.Outcome // why the run does not meet the threshold, although its value does
+	excess  float64         // the distance from the bound
 }
 
 // CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
@@ -35,12 +38,15 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 			continue
 		}
 		c.Checked++
-		switch v, defined := t.Metric.Of(r); {
+		v, defined := t.Metric.Of(r)
+		switch verdict, bias := gate.Judge(t, r); {
 		case !defined, r.Peak != nil && r.Peak.Shape == result.PeakNone:
 			c.Misses = append(c.Misses, Miss{Run: r, excess: math.Inf(1)})
-		case metric.FailsByOverload(t, r):
-			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Overloaded: true, excess: math.Inf(1)})
-		case !t.Holds(v):
+		case verdict == gate.Inconclusive:
+			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Bias: bias})
+		case bias != 0:
+			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Bias: bias, excess: math.Inf(1)})
+		case verdict == gate.Missed:
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
 		case steady.Of(r).NotSteady():
 			c.Unsteady++

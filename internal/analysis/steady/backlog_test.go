@@ -71,7 +71,7 @@ func TestMark(t *testing.T) {
 		{half: 200},
 		{growth: 26, short: true},
 		{growth: 26, want: biased},
-		{growth: 26, old: 1, want: "the backlog keeps growing: " + biased},
+		{growth: 26, old: 1, want: "some requests wait ever longer: " + biased},
 		{growth: 26, openLoop: true, want: backlog + "; the arrival rate exceeds the completion rate"},
 		{growth: 26, aborted: 5, want: backlog + "; some keep aborting"},
 		{transient: Transient{Length: 500 * time.Millisecond, Before: 300, After: 200}, want: "throughput is 300 txn/s for the first 500 ms, then 200 txn/s"},

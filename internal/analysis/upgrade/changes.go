@@ -105,6 +105,9 @@ var changes = []change{
 	{release: "0.10", added: copyFailed},
 	{release: "0.10", redefined: deriveFlags, measurements: "the flags unstable and overloaded"}, // after all rows that change their evidence
 	{release: "0.10", correctedValues: []string{"unsteady", "unstable", "overloaded"}},
+
+	{release: "0.11", search: "tuning", correctedFields: []string{"caveats*"}},
+	{release: "0.11", search: "sensitivity", correctedFields: []string{"questions.caveats*", "*.reason"}},
 }
 
 // RankedByMix reports whether r is from the release in which the mix of dedicated clients could keep a protocol from

@@ -42,6 +42,7 @@ var synonyms = []struct {
 	{"servers sites", []Hint{{"nodes", "5", "set the number of servers"}}},
 	{"latency rtt delay", []Hint{{"network", "2ms", "set the network's latency"}, {"metric", "p99", "rank by latency"}}},
 	{"read-ratio write-ratio writes", []Hint{{"read", "0.9 --update 0.1", "set the fractions of reads and writes"}}},
+	{"metric objective", []Hint{{"minimize", "p99", "search for the lowest value of a metric"}, {"maximize", "throughput", "search for the highest"}}},
 	{"config", []Hint{{"spec", "FILE", "read settings from a file"}}},
 	{"verbose", []Hint{{"details", "", "show all metrics"}}},
 }

@@ -23,8 +23,10 @@ type Backlog struct {
 // String words the detail.
 func (b Backlog) String() string {
 	text := units.Quantity(b.Unfinished, "request is", "requests are") + " unfinished (oldest: " + units.Time(b.OldestNS) + ")"
-	if b.Grows {
+	if b.Grows && b.OpenLoop {
 		text = "the backlog keeps growing: " + text
+	} else if b.Grows { // The clients limit the backlog.
+		text = "some requests wait ever longer: " + text
 	}
 	switch {
 	case b.KeepAborting:

@@ -2,6 +2,7 @@ package caveattext
 
 import (
 	"cmp"
+	"math"
 	"strings"
 
 	"interleave/internal/analysis/caveat"
@@ -45,7 +46,35 @@ func unstable(c statement) string {
 	return c.side + " does not sustain the load (" + cmp.Or(c.Detail, "its backlog keeps growing") + ")"
 }
 
+func shutOut(c statement) string {
+	why := map[string]string{
+		result.CauseBlocking: ": their requests keep waiting for locks", result.CauseRestarts: ": their requests keep aborting",
+		result.CauseOther: ": their requests wait in a queue while newer ones go first",
+	}[c.Detail]
+	return c.side + " never serves " + units.Count(uint64(math.Round(c.Value))) + " of its " + c.clients() + why +
+		". Latency leaves these requests out, and the starved share counts each only once"
+}
+
+// advantages says what a protocol gains by choosing a setting itself.
+var advantages = map[string]string{
+	"logic":       "runs transactions on the nodes, without a round trip per operation",
+	"commit":      "uses another commit protocol",
+	"log-writes":  "keeps working while its log is written to disk",
+	"leader-sync": "replicates its log while writing it to disk",
+}
+
+func unequalSettings(c statement) string {
+	var all []string
+	for setting := range strings.SplitSeq(c.Detail, ",") {
+		all = append(all, cmp.Or(advantages[setting], "chose its own "+setting))
+	}
+	return "unlike " + c.rival + ", " + c.side + " " + prose.JoinAnd(all) + ". That may explain its lead"
+}
+
 func overloaded(c statement) string {
+	if c.Ending.Verdict != "" {
+		return unrecovered(c) + "; lower the load"
+	}
 	text := c.side + enclosed(", ", c.group, "") + ", " + units.Share(c.Value) + " late"
 	if c.ThresholdNS > 0 {
 		text += " " + prose.Unbroken("(over "+units.Time(c.ThresholdNS)+")")

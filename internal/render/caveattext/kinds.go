@@ -35,6 +35,7 @@ var table = []row{
 	{kind: caveat.Failed, mark: "failed", critical: true, text: func(c statement) string {
 		return "a run of " + c.side + " has the verdict " + c.Detail
 	}},
+	{kind: caveat.ShutOut, mark: "shut out", critical: true, text: shutOut, supersedes: []caveat.Kind{caveat.Unstable, caveat.Unsteady, caveat.TooShort}},
 	{kind: caveat.Unstable, mark: "unstable", text: unstable},
 	{kind: caveat.Collapsed, mark: "collapse", critical: true, text: unrecovered},
 	{kind: caveat.NotRecovered, mark: "no recovery", critical: true, text: unrecovered},
@@ -53,7 +54,7 @@ var table = []row{
 	{kind: caveat.NoPeak, mark: "no peak", text: noPeak},
 	{
 		kind: caveat.MissingClass, mark: "no commits", text: work,
-		supersedes: []caveat.Kind{caveat.Unstable, caveat.Unsteady, caveat.TooShort, caveat.HiddenGroup},
+		supersedes: []caveat.Kind{caveat.ShutOut, caveat.Unstable, caveat.Unsteady, caveat.TooShort, caveat.HiddenGroup},
 	},
 	{kind: caveat.NeverRan, mark: "class never ran", critical: true, text: neverRan},
 	{kind: caveat.Errors, mark: "failed requests", critical: true, restates: []note.Kind{note.ScriptFailures}, text: func(c statement) string {
@@ -77,9 +78,7 @@ var table = []row{
 	{kind: caveat.Async, mark: "async", yieldsTo: note.RegionLoss, text: func(c statement) string {
 		return c.side + " can lose commits with a region, unlike " + c.rival
 	}},
-	{kind: caveat.UnequalSettings, mark: "unequal settings", text: func(c statement) string {
-		return c.side + " chose its own " + prose.JoinAnd(strings.Split(c.Detail, ",")) + ", which may explain its lead over " + c.rival
-	}},
+	{kind: caveat.UnequalSettings, mark: "unequal settings", critical: true, text: unequalSettings},
 	{kind: caveat.FewerLatches, mark: "fewer latches", text: func(c statement) string {
 		return c.side + " takes no latch for " + prose.JoinAnd(strings.Split(c.Detail, ",")) + ", which may explain its lead over " + c.rival
 	}},

@@ -15,7 +15,7 @@ import (
 
 var findingHeadings = map[regress.FindingKind]string{
 	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
-	regress.NoPeak: "FAILED", regress.DifferentWork: "DIFFERENT WORK", regress.BecameUnstable: "FAILED",
+	regress.NoPeak: "FAILED", regress.DifferentWork: "DIFFERENT WORK", regress.BecameUnstable: "FAILED", regress.BiasedSide: "INCONCLUSIVE",
 }
 
 // findingText is a finding in words.
@@ -49,6 +49,9 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		case regress.LargeLoss:
 			t.what = ": " + listChanges(f.Changes, sizedChange)
 			t.why = strings.TrimSpace(v.remedy(f.Changes) + "\n" + causeText(f.Cause))
+		case regress.BiasedSide:
+			t.changes = nil // their sizes mean nothing
+			t.what = ": not comparable, because the better side understates its " + listChanges(f.Changes, func(c *regress.Change) string { return c.Name })
 		case regress.NewlyFailed:
 			t.what = ": " + label.Failure(run).String()
 		case regress.NoPeak:

@@ -64,11 +64,13 @@ func (v View) Brief(limit int) string {
 		}
 	}
 	lines := []string{countFindings(findings[min(limit, len(findings)):])}
-	if v.Inconclusive() {
-		var changes []*regress.Change
-		for _, f := range v.Unconfirmed {
+	var changes []*regress.Change
+	for _, f := range v.Unconfirmed {
+		if f.Kind == regress.LargeLoss {
 			changes = append(changes, f.Changes...)
 		}
+	}
+	if changes != nil || v.Inconclusive() && !v.Comparable() {
 		lines = append(lines, v.remedy(changes))
 	}
 	lines = append(lines, oneLineEach(v.allMissing())...)
@@ -99,12 +101,13 @@ func (v View) briefFinding(f findingText, all bool) string {
 // urgency orders the findings of a summary.
 var urgency = map[regress.FindingKind]int{
 	regress.NewlyFailed: 0, regress.NoPeak: 1, regress.BecameUnstable: 2, regress.DifferentWork: 3,
-	regress.SlowerProgram: 4, regress.Regressed: 5, regress.LargeLoss: 6,
+	regress.SlowerProgram: 4, regress.Regressed: 5, regress.LargeLoss: 6, regress.BiasedSide: 7,
 }
 
 var findingNouns = map[regress.FindingKind]string{
 	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.LargeLoss: "inconclusive change",
 	regress.NoPeak: "lost peak", regress.DifferentWork: "work difference", regress.BecameUnstable: "unstable configuration",
+	regress.BiasedSide: "biased comparison",
 }
 
 // countFindings returns a line with the number of omitted findings of each kind, or "". They are sorted by kind.

@@ -16,13 +16,16 @@ import (
 
 // The columns of WriteCSV that follow the seed.
 const (
-	columnVerdict   = "verdict"    // the run's verdict; exclude runs other than "ok" from analysis
+	columnVerdict   = "verdict"    // the verdict of the run's checks; the last column, outcome, says whether its values can be trusted
 	columnKind      = "kind"       // what the row describes: one run, or an aggregate over seeds
 	columnClass     = "class"      // a transaction class, "all", a client zone such as "zone:tokyo", a phase such as "phase:sale", or a locality such as "multi-home"
 	columnMetric    = "metric"     // the name of the metric
 	columnValue     = "value"      // its value; times are in nanoseconds, and shares range from 0 to 1
 	columnHalfWidth = "half_width" // the half-width of its 95% confidence interval; empty if there is none
 )
+
+// outcomeColumn is the last column of both formats. It has the kind of a run's outcome.
+const outcomeColumn = "outcome"
 
 // The kinds of a row of WriteCSV.
 const (
@@ -37,9 +40,9 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
 	rowHeads := rowColumns(results)
-	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended, rowHeads))
-	write := func(r *result.Result, seed, verdict, kind, class, name string, value, half float64) {
-		row := make([]string, 0, len(columns)+6+len(appended))
+	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended, rowHeads, []string{outcomeColumn}))
+	write := func(r *result.Result, seed, verdict, outcome, kind, class, name string, value, half float64) {
+		row := make([]string, 0, len(columns)+9+len(appended))
 		for _, n := range columns {
 			if n == "seed" {
 				row = append(row, seed)
@@ -55,25 +58,27 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 		for _, n := range appended {
 			row = append(row, r.ExactSetting(n))
 		}
-		out.Write(append(row, RowCells(r.Row)[:len(rowHeads)]...))
+		row = append(row, RowCells(r.Row)[:len(rowHeads)]...)
+		out.Write(append(row, outcome))
 	}
 	metricsOf := func(results []*result.Result) []result.Definition {
 		return withRequested(result.CSVMetrics(results), named)
 	}
 	metrics := metricsOf(results)
 	for _, r := range result.WithLosses(results) {
+		outcome := r.Outcome().Kind()
 		for _, f := range r.Values(metrics) {
-			write(r, r.Settings().Seed.String(), string(r.Verdict), rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
+			write(r, r.Settings().Seed.String(), string(r.Verdict), outcome, rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
 		}
 	}
 	means, firstRuns := runset.MeansWithRuns(results, metricsOf)
 	for i, m := range means {
 		for _, f := range m.Figures {
-			write(firstRuns[i], "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half)
+			write(firstRuns[i], "", "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half)
 			if f.Difference == nil {
 				continue
 			}
-			write(firstRuns[i], "", "", rowDifference, f.Class, f.Metric, f.Difference.Mean, f.Difference.Half)
+			write(firstRuns[i], "", "", "", rowDifference, f.Class, f.Metric, f.Difference.Mean, f.Difference.Half)
 		}
 	}
 	return out.Flush()
@@ -98,9 +103,9 @@ func RowCells(row *result.Row) []string {
 }
 
 // OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile, the makespan, the late
-// and failed shares and the starved share of the worst class.
+// and failed shares, the starved share of the worst class and the clients that are shut out.
 func OnRequest(m metric.Metric) bool {
-	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.Failed, metric.StarvedWorst}, m.Name)
+	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.Failed, metric.StarvedWorst, metric.ShutOut}, m.Name)
 }
 
 // withRequested appends the metrics among named that are written on request, unless metrics has them.

@@ -103,7 +103,7 @@ func TestMeansOverSeeds(t *testing.T) {
 	if err := WriteCSV(&b, results); err != nil {
 		t.Fatal(err)
 	}
-	for _, row := range []string{"protocol,seed,verdict,kind,class,metric,value,half_width\n", "occ,3,ok,run,all,throughput,260,\n", "occ,,,mean,all,throughput,180,", "occ,,,difference,all,throughput,-20,"} {
+	for _, row := range []string{"protocol,seed,verdict,kind,class,metric,value,half_width,outcome\n", "occ,3,ok,run,all,throughput,260,,ok\n", "occ,,,mean,all,throughput,180,", "occ,,,difference,all,throughput,-20,"} {
 		if !strings.Contains(b.String(), row) {
 			t.Errorf("no %q in\n%s", row, b.String())
 		}

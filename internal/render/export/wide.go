@@ -112,11 +112,13 @@ func WideHeader(settings []string) []string {
 var peakColumns = []string{"peak_shape", "peak_limit", "peak_resource", "peak_subject_to"}
 
 // WideColumns returns every column that WriteWideCSV can write, other than settings and metrics on request.
-func WideColumns() []string { return slices.Concat(WideHeader(nil), peakColumns, RowColumns) }
+func WideColumns() []string {
+	return slices.Concat(WideHeader(nil), peakColumns, RowColumns, []string{outcomeColumn})
+}
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row follow them.
+// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row follow them, and the outcome is last.
 func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
@@ -142,7 +144,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		heads = append(heads, requested[i].Name)
 	}
 	rowHeads := rowColumns(results)
-	out.Write(slices.Concat(heads, rowHeads, last))
+	out.Write(slices.Concat(heads, rowHeads, last, []string{outcomeColumn}))
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
@@ -172,7 +174,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for _, name := range last {
 			row = append(row, wideCell(r, name))
 		}
-		out.Write(row)
+		out.Write(append(row, r.Outcome().Kind()))
 	}
 	return out.Flush()
 }

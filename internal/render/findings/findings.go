@@ -83,7 +83,8 @@ func (l List) word(lowest note.Severity, details string, text func(*Finding) str
 		shown = shown.byRemedy()
 	}
 	if lowest > note.SeverityInfo {
-		shown = shown.withDeparturesCounted(details)
+		shown = shown.counted(isOfOneProtocol, prose.MaxListed+1, "notes on single protocols", details)
+		shown = shown.counted(isDeparture, 2, "departures from published designs", details)
 	}
 	for _, f := range shown {
 		if more := l.omittedLike(&f, lowest); more > 0 {
@@ -141,20 +142,27 @@ func (l List) marks() string {
 	return strings.Join(all, "; ")
 }
 
-// withDeparturesCounted replaces several departures from published designs by one finding that names their protocols.
-func (l List) withDeparturesCounted(details string) (rest List) {
+func isDeparture(f Finding) bool { return f.Note.Kind == note.DesignDeparture }
+
+// isOfOneProtocol reports whether f is a note that describes one protocol, and does not say that its values are wrong.
+func isOfOneProtocol(f Finding) bool {
+	return len(f.Scope) == 1 && slices.Contains([]note.Category{note.Bottleneck, note.ProtocolRemark, note.Server}, f.Note.Category)
+}
+
+// counted replaces some notes by one finding that names their protocols, if there are at least so many.
+func (l List) counted(selects func(Finding) bool, least int, what, details string) (rest List) {
 	var protocols []string
 	for _, f := range l {
-		if f.Note.Kind == note.DesignDeparture {
-			protocols = append(protocols, f.Note.Args.Protocol)
+		if selects(f) {
+			protocols = append(protocols, cmp.Or(f.Note.Args.Protocol, strings.Join(f.Scope, ", ")))
 		} else {
 			rest = append(rest, f)
 		}
 	}
-	if len(protocols) < 2 {
+	if len(protocols) < least {
 		return l
 	}
-	text := strconv.Itoa(len(protocols)) + " departures from published designs (" + strings.Join(slices.Compact(protocols), ", ") + "): "
+	text := strconv.Itoa(len(protocols)) + " " + what + " (" + strings.Join(slices.Compact(protocols), ", ") + "): "
 	return append(rest, Finding{Text: text + prose.Unbroken("see "+details)})
 }
 

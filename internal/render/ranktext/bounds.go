@@ -20,7 +20,9 @@ func BoundsSentence(b *rank.Bounds) string {
 	var exceptions []string
 	reasons := [rank.NumBoundStatuses]string{rank.Exceeded: "higher throughput", rank.OtherPath: "another request or commit path", rank.OtherWork: "it did less or different work"}
 	for status := rank.Exceeded; status < rank.NumBoundStatuses; status++ {
-		if names := b.With(status); len(names) > 0 {
+		if names := b.With(status); len(names) > prose.MaxListed {
+			exceptions = append(exceptions, units.Plural(len(names), "protocol")+" ("+reasons[status]+")")
+		} else if len(names) > 0 {
 			exceptions = append(exceptions, prose.QuotedList(names)+" ("+reasons[status]+")")
 		}
 	}

@@ -49,7 +49,7 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 			continue
 		}
 		other := c.Under(by).Conclusion()
-		if l := other.Leads; len(l) == 1 && len(l[0].Leaders) < maxLeaders && l[0].Leaders[0].FlatteredBy() == 0 && other.PassedOver() == nil {
+		if l := other.Leads; len(l) == 1 && len(l[0].Leaders) < maxLeaders && other.PassedOver() == nil {
 			line = append(line.add("; "), w.text(other).outcome()...)
 			break
 		}
@@ -364,6 +364,8 @@ func whyUntested(standings []rank.Standing) string {
 		return "a confidence interval is missing"
 	case everywhere((*rank.Variant).LowerBound):
 		return "a peak is only a lower bound"
+	case everywhere(func(v *rank.Variant) bool { return v.FlatteredBy() != 0 }):
+		return "the best value looks better than its runs are"
 	default:
 		return ""
 	}

@@ -3,6 +3,7 @@ package ranktext
 import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/caveattext"
@@ -93,6 +94,9 @@ func ExclusionText(v *rank.Variant) string {
 	case rank.Collapsed:
 		if verdict := v.State().Evidence.Verdict; verdict.NoProgress() {
 			return string(verdict)
+		}
+		if v.State().Has(outcome.ShutOut) {
+			return caveattext.Mark(caveat.ShutOut)
 		}
 		return caveattext.Mark(caveat.Unstable)
 	case rank.NoPeak:

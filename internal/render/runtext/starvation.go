@@ -80,29 +80,39 @@ func whyCensored(lengthNS int64, k *result.Class) string {
 // Hidden says why runs meet no upper bound on a metric, or returns "" if its value decides.
 func Hidden(m metric.Metric, runs ...*result.Result) string {
 	for _, r := range runs {
-		late := func(class string) string {
-			return "overloaded " + prose.Unbroken("("+units.Share(result.LateMetric.Value(r, class))+" late)")
-		}
-		switch by := r.Hides(m); {
-		case by.Has(outcome.NoProgress):
-			return string(r.Verdict)
-		case by.Has(outcome.MostlyLate):
-			return late(metric.All)
-		case by.Has(outcome.LateClass):
-			classes := r.LateClasses()
-			k := classes[max(0, slices.Index(classes, r.MeasuredClass(m.Class)))]
-			return "class " + k.Name + " is " + late(k.Name)
-		case by.Has(outcome.FailedRequests):
-			share, _ := r.Measure(m.Class, metric.Failed)
-			return units.Share(share) + " of the requests failed"
-		case by.Has(outcome.TooShort | outcome.NoRecovery):
-			_, stuck := r.MeasuredClass(m.Class).LateRequests()
-			return by.Kind() + ", with " + units.Quantity(stuck, "late request", "late requests") + " unfinished"
-		case by != 0:
-			return by.Kind()
+		if by := r.Hides(m); by != 0 {
+			return Biased(m, r, by)
 		}
 	}
 	return ""
+}
+
+// Biased words the symptom that makes a metric look better than a run is.
+func Biased(m metric.Metric, r *result.Result, by outcome.Outcome) string {
+	late := func(class string) string {
+		return "overloaded " + prose.Unbroken("("+units.Share(result.LateMetric.Value(r, class))+" late)")
+	}
+	switch {
+	case by.Has(outcome.NoProgress):
+		return string(r.Verdict)
+	case by.Has(outcome.ShutOut|outcome.GrowingBacklog) && r.Outcome().Has(outcome.ShutOut):
+		clients, _ := r.Measure(metric.All, metric.ShutOut)
+		return units.Count(uint64(clients)) + " of " + units.Plural(r.Settings().Clients, "client") + " shut out"
+	case by.Has(outcome.MostlyLate):
+		return late(metric.All)
+	case by.Has(outcome.LateClass):
+		classes := r.LateClasses()
+		k := classes[max(0, slices.Index(classes, r.MeasuredClass(m.Class)))]
+		return "class " + k.Name + " is " + late(k.Name)
+	case by.Has(outcome.FailedRequests):
+		share, _ := r.Measure(m.Class, metric.Failed)
+		return units.Share(share) + " of the requests failed"
+	case by.Has(outcome.TooShort | outcome.NoRecovery):
+		_, stuck := r.MeasuredClass(m.Class).LateRequests()
+		return by.Kind() + ", with " + units.Quantity(stuck, "late request", "late requests") + " unfinished"
+	default:
+		return by.Kind()
+	}
 }
 
 // StarvationRule completes the sentence "A request is starved if it ...". thresholds names the thresholds of the run's classes.

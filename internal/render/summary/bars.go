@@ -18,9 +18,8 @@ import (
 	"interleave/reports/result"
 )
 
-// bars returns a bar chart for each configuration, with a line for each protocol. room is the number of lines
-// available; protocols that do not fit are listed afterwards with their values.
-func (w *bodyWriter) bars(room int) string {
+// bars returns a bar chart for each configuration, with a line for each protocol.
+func (w *bodyWriter) bars() string {
 	rows := w.columns()
 	var b strings.Builder
 	for i, conf := range skewFirst(w.Configurations, firstRun) {
@@ -34,39 +33,17 @@ func (w *bodyWriter) bars(room int) string {
 		}
 		strong, weak, standing := conf.ByRank(true), conf.ByRank(false), conf.Standing()
 		rows.scaleTo(conf.Variants)
-		shown, also := strong, ""
-		if len(strong)+len(weak)+4 > room {
-			shown = strong[:min(len(strong), max(1, room-9))] // the headings and the lists take up to nine lines
-			also = w.listValues("others", strong[len(shown):])
+		for j := range strong {
+			b.WriteString(rows.line(strong[j].Name, &strong[j], standing))
 		}
-		for j := range shown {
-			b.WriteString(rows.line(shown[j].Name, &shown[j], standing))
-		}
-		b.WriteString(also)
-		switch {
-		case len(weak) == 0:
-		case also != "":
-			b.WriteString(w.listValues(ranktext.WeakerHeading, weak))
-		default:
+		if len(weak) > 0 {
 			b.WriteString(w.Style.Faint(ranktext.WeakerHeading) + "\n")
-			for j := range weak {
-				b.WriteString(rows.line(weak[j].Name, &weak[j], standing))
-			}
+		}
+		for j := range weak {
+			b.WriteString(rows.line(weak[j].Name, &weak[j], standing))
 		}
 	}
 	return b.String()
-}
-
-// listValues lists variants with their values.
-func (w *bodyWriter) listValues(lead string, all []rank.Variant) string {
-	if len(all) == 0 {
-		return ""
-	}
-	var parts []string
-	for i := range all {
-		parts = append(parts, all[i].Name+layout.NoBreak+ranktext.ValueText(&all[i]))
-	}
-	return w.Wrap(lead + ": " + strings.Join(parts, ", "))
 }
 
 // contextColumn shows a metric beside the one that is ranked.
@@ -177,6 +154,9 @@ func (w *bodyWriter) columns() *columns {
 	}
 	if showsFailed(w.Comparison) {
 		cols.context = append(cols.context, failedColumn)
+	}
+	if showsShutOut(w.Comparison) {
+		cols.context = append(cols.context, shutOutColumn)
 	}
 	if w.By == rank.ByWorstClass {
 		cols.remark = worstClassColumn

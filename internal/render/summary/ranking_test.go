@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
@@ -179,7 +180,7 @@ func TestThresholds(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, met := CheckThresholds(all, c.results, layout.ScreenWidth); got != c.want || met != strings.HasPrefix(c.want, "met") {
+		if got, met := CheckThresholds(all, c.results, layout.ScreenWidth); got != c.want || (met == gate.Met) != strings.HasPrefix(c.want, "met") {
 			t.Errorf("%s: %v, %q", c.text, met, got)
 		}
 	}

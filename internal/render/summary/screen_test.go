@@ -56,7 +56,11 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n")
-		if len(lines) > 24 {
+		if name == "all" { // Each protocol has its row, even if they do not fit.
+			if rows := strings.Count(b.String(), "1,000/s   ±"); rows != len(names) {
+				t.Errorf("%d rows for %d protocols:\n%s", rows, len(names), &b)
+			}
+		} else if len(lines) > 24 {
 			t.Errorf("%s: %d lines:\n%s", name, len(lines), &b)
 		}
 		for _, l := range lines {

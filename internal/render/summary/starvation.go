@@ -1,9 +1,12 @@
 package summary
 
 import (
+	"math"
+	"slices"
 	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
@@ -37,6 +40,25 @@ func slowestVictimColumn(class string) contextColumn {
 var lateColumn = contextColumn{[2]string{"", "late"}, 5, func(v *rank.Variant) string {
 	return runtext.ShareCell(result.LateMetric.Metric, v.Runs...)
 }}
+
+var shutOut = result.KnownMetrics().MustParse(metric.ShutOut)
+
+var shutOutColumn = contextColumn{[2]string{"clients", "shut out"}, 8, func(v *rank.Variant) string {
+	clients, defined := metric.Mean(shutOut, v.Runs)
+	if !defined {
+		return "–"
+	}
+	return units.Count(uint64(math.Ceil(clients)))
+}}
+
+// showsShutOut reports whether some clients were not served in the window, and no other column counts them. In a steady
+// run, that only means that the window is shorter than the slowest requests.
+func showsShutOut(c *rank.Comparison) bool {
+	return c.By.Metric().Name != metric.ShutOut && slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+		clients, _ := shutOut.Of(r)
+		return clients > 0 && r.Outcome().Has(outcome.ShutOut|outcome.NotSteady)
+	})
+}
 
 var worstClassColumn = remarkColumn{[2]string{"", "worst class"}, func(v *rank.Variant, _ layout.Styler) string {
 	return runset.WorstClass(v.Runs)

@@ -2,7 +2,6 @@ package summary
 
 import (
 	"io"
-	"math"
 	"slices"
 	"strings"
 
@@ -19,7 +18,7 @@ import (
 const minBodyLines = 12
 
 // Write writes the summary of results under a ranking, for a screen of width columns. It exceeds one screen only if
-// runs were measured, peaks or values of a setting are compared, runs fail, protocols have settings of their own, many
+// there are many protocols, runs were measured, peaks or values of a setting are compared, runs fail, protocols have settings of their own, many
 // notes must be shown, or a whole command is suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
@@ -65,8 +64,16 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 			best, body = "", summaryBody{text: best, isGrid: true}
 		}
 	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, best, body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), s.remarks()))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, headline, best, body.text, s.ownSettings(), s.remarks()))
 	return err
+}
+
+// ownSettings lists the settings that protocols choose themselves, unless that would crowd out the results.
+func (s *screen) ownSettings() string {
+	if len(ranktext.OwnSettingRows(s.Comparison)) > prose.MaxListed {
+		return s.Wrap("Many of these protocols choose some settings themselves: " + prose.Unbroken("see --details"))
+	}
+	return ranktext.OwnSettingLines(s.Comparison, s.Width)
 }
 
 // atBestValues returns the ranked metric of a choice, with a column or a cell for each set of conditions.
@@ -96,12 +103,9 @@ func (w *bodyWriter) body(room int) summaryBody {
 	if rows, ok := w.valuesAsRows(); ok && strings.Count(rows.text, "\n") <= max(room, maxValueLines) {
 		return rows
 	}
-	bars := summaryBody{text: w.bars(math.MaxInt), isBars: true}
+	bars := summaryBody{text: w.bars(), isBars: true}
 	switch {
-	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0 || listsPeaks(w.Comparison):
-		return bars
-	case len(w.Swept) == 0:
-		bars.text = w.bars(room)
+	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0 || len(w.Swept) == 0 || listsPeaks(w.Comparison):
 		return bars
 	default:
 		return w.condensed(room)

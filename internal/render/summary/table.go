@@ -276,3 +276,15 @@ func seeDetails(p prose.Printer, omission string) string {
 	}
 	return p.Wrap(prose.Capitalized(omission) + "; see --details for all.")
 }
+
+// listValues lists variants with their values.
+func (w *bodyWriter) listValues(lead string, all []rank.Variant) string {
+	if len(all) == 0 {
+		return ""
+	}
+	var parts []string
+	for i := range all {
+		parts = append(parts, all[i].Name+layout.NoBreak+ranktext.ValueText(&all[i]))
+	}
+	return w.Wrap(lead + ": " + strings.Join(parts, ", "))
+}

@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+const uniformKeys = "run --replication quorum --distribution uniform "
+
+func TestBiasedValuesPassNoGate(t *testing.T) {
+	const lifo = uniformKeys + "--protocol 2pl --ops 4 --clients 100 --mpl 8 --admission-order lifo"
+	const shortLIFO = uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --admission-order lifo --duration 400ms"
+	const aboveCapacity = uniformKeys + "--protocol 2pl --rate 2400 --duration 2s"
+	for _, c := range []struct {
+		line, gate string
+		code       int
+		words      []string
+	}{
+		{lifo, "starved<1%", exitFailed, []string{"Shut out: 2pl never serves 90 of its 100 clients", "newer ones go first", "0.2% 90", "2pl: 90 of 100 clients shut out"}},
+		{lifo, "late<1%", exitFailed, nil},
+		{lifo, "shut_out=0", exitFailed, nil},
+		{lifo, "throughput>1000", exitOK, nil},
+		{shortLIFO, "p99<20ms", exitFailed, []string{"leaves out unfinished requests"}},
+		{shortLIFO, "mean<15ms", exitFailed, nil},
+		{shortLIFO, "p99<1s", exitInconclusive, nil},
+		{shortLIFO, "starved<10%", exitInconclusive, nil},
+		{shortLIFO, "p50<20ms", exitOK, nil},
+		{aboveCapacity, "p99<200ms", exitInconclusive, []string{"INCONCLUSIVE p99 < 200ms", "use --extend both"}},
+		{aboveCapacity, "p99<200ms,p50<1ms", exitFailed, nil},
+		{uniformKeys + "--protocol 2pl --rate 1000 --duration 400ms", "p99<200ms,starved<1%", exitOK, nil},
+		{uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --duration 400ms", "p99<200ms,starved<1%,shut_out=0", exitOK, nil},
+	} {
+		wantOutput(t, c.line+" --require "+c.gate, c.code, c.words...)
+	}
+	if out, _, _ := command(shared, "", strings.Fields(lifo+" --details")...); strings.Contains(oneLine(out), "backlog keeps growing") {
+		t.Errorf("a closed loop has a growing backlog:\n%s", out)
+	}
+}
+
+func savedRuns(t *testing.T, line string) string {
+	stored, _, _ := command(shared, "", strings.Fields(line+" --format json")...)
+	return saved(t, "results.json", stored)
+}
+
+func TestBiasedValuesAreNotComparable(t *testing.T) {
+	const line = uniformKeys + "--protocol occ --clients 12 --mpl 4 --seed 1..3 --admission-order "
+	lifo, fifo := savedRuns(t, line+"lifo"), savedRuns(t, line+"fifo")
+	wantOutput(t, "compare "+lifo+" "+fifo, exitInconclusive, "Shut out: the baseline", "not comparable, because the better side understates its mean latency")
+	wantOutput(t, "compare "+fifo+" "+lifo, exitFailed, "Shut out: the new side", "not comparable")
+	// Shorter runs cannot show that the clients are never served, so neither direction passes.
+	brief := []string{savedRuns(t, line+"lifo --duration 2s"), savedRuns(t, line+"fifo --duration 2s")}
+	for i := range brief {
+		wantOutput(t, "compare "+brief[i]+" "+brief[1-i], exitInconclusive, "understates its mean latency, p99 latency")
+	}
+	if problems := outputsOf(t, lifo, "").contradictionsWith(outputsOf(t, fifo, "")); problems != nil {
+		t.Error(problems)
+	}
+	for _, format := range []string{"csv", "csv-wide"} {
+		out := stdoutOf(t, "report", lifo, "--format", format)
+		if lines := strings.Split(out, "\n"); !strings.HasSuffix(lines[0], ",outcome") || !strings.HasSuffix(lines[1], ",shut-out") {
+			t.Errorf("%s lacks the outcome:\n%s\n%s", format, lines[0], lines[1])
+		}
+	}
+}
+
+func TestLackOfCapacityHasOneName(t *testing.T) {
+	o := simulatedOutputs(t, strings.Fields("run --protocol 2pl --distribution zipfian --theta 0.9 --rate 800 --clients 200 --duration 4s --warmup 200ms --fault crash:n1@2s+200ms")...)
+	if f := o.file.Findings[0]; o.file.Outcomes[0].Kind != "overloaded" || f.Kind != "overloaded" || f.Severity != "critical" || !strings.Contains(f.Text, "lower the load") {
+		t.Errorf("the outcome is %v, and the finding %+v", o.file.Outcomes[0], f)
+	}
+}
+
+func TestEveryProtocolHasARow(t *testing.T) {
+	const line = skewed + "--protocol all --theta 0.9 --requests 300"
+	o := simulatedOutputs(t, strings.Fields(line)...)
+	out, _, _ := command(shared, "", "report", o.path)
+	for _, r := range o.file.Runs {
+		if !regexp.MustCompile(`(?m)^` + r.Protocol() + `( \(.*\))?\s+~?[\d,.]+/s `).MatchString(out) {
+			t.Errorf("%s has no row in:\n%s", r.Protocol(), out)
+		}
+	}
+	if strings.Contains(out, "--commit two-phase") || strings.Contains(out, "bottleneck:") || !strings.Contains(out, "notes on single protocols") {
+		t.Errorf("want few notes, and no advice that the leader refuses:\n%s", out)
+	}
+	if refused := o.refusedSuggestions(); refused != nil {
+		t.Error(refused)
+	}
+}
+
+func TestUnequalSettingsStandAboveTheTable(t *testing.T) {
+	out := stdoutOf(t, strings.Fields(skewed+"--protocol 2pl,calvin,aria --logic node --clients 200 --theta 0.3")...)
+	if above, _, _ := strings.Cut(out, "95% CI"); !strings.Contains(oneLine(above), "unlike 2pl, calvin keeps working while its log is written to disk") {
+		t.Error(out)
+	}
+}
+
+func TestErrorsShowWhatToType(t *testing.T) {
+	wantOutput(t, "tune --metric p99", exitBadInput, "--minimize p99")
+	for _, classes := range []string{"a", "a:b", "a:1:ops", "a:ops=4"} {
+		wantOutput(t, "run --classes "+classes, exitBadInput, "such as short:9:ops=4")
+	}
+}

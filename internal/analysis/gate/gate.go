@@ -1,0 +1,151 @@
+// Package gate has the one rule for values that look better than their runs are: such a value never meets a bound, wins
+// or serves as a baseline in the direction of its bias.
+//
+// [Bias] says whether a run's evidence shows a value to be too low. [Judge] then finds an upper bound missed if the same
+// evidence refutes it, and otherwise inconclusive. Rankings and comparisons ask [Flatters]. A search lengthens its own runs
+// and confirms them on fresh seeds, so it needs only result.Result.Hides.
+package gate
+
+import (
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
+	"interleave/internal/analysis/percentile"
+	"interleave/internal/analysis/runset"
+	"interleave/reports/result"
+	"interleave/txnproto/wire"
+)
+
+// Verdict says whether runs meet a bound. That of several runs or bounds is the largest.
+type Verdict int
+
+// The verdicts.
+const (
+	Met Verdict = iota
+	Inconclusive
+	Missed
+)
+
+// EndedTooSoon has the biases that a longer run may remove.
+const EndedTooSoon = outcome.NoRecovery | outcome.TooShort | outcome.Trend | outcome.ShortWindow
+
+// Judge tests one run against a bound. An undefined value misses it. If the value alone would meet the bound, Judge also
+// returns the bias that keeps it from doing so.
+func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
+	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
+		return Missed, 0
+	}
+	switch bias := Bias(c.Metric, r); {
+	case bias == 0, c.Op[0] == '>':
+		return Met, 0
+	case bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(shutOutShare(c.Metric, r)):
+		return Met, 0
+	case bias.Has(EndedTooSoon) && !unfinishedRefute(c, r):
+		return Inconclusive, bias
+	default:
+		return Missed, bias
+	}
+}
+
+// Meets reports whether a run meets all bounds.
+func Meets(all metric.Conjunction, r *result.Result) bool {
+	return !slices.ContainsFunc(all, func(c metric.Comparison) bool { v, _ := Judge(c, r); return v != Met })
+}
+
+// Flatters returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
+// run have false positives, so they need half of the runs.
+func Flatters(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {
+	biased := 0
+	for _, r := range runs {
+		if bias := Bias(m, r); bias != 0 {
+			symptoms |= bias
+			biased++
+		}
+	}
+	if 2*biased < len(runs) {
+		symptoms &^= outcome.Trend | outcome.ShortWindow
+	}
+	return symptoms
+}
+
+// Bias returns the symptom by which a latency, or a measure of starvation, is lower than the run deserves, or 0.
+func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
+	tail, isLatency := m.Tail()
+	if !isLatency {
+		tail = 0
+	}
+	k, o := r.MeasuredClass(m.Class), r.Outcome()
+	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && m.Name != metric.Late {
+		return hidden
+	}
+	// A client that is shut out would have sent its share of the requests.
+	omitsClients := shutOutShare(m, r) > tail
+	_, stuck := k.LateRequests()
+	if _, isPercentile := metric.ParsePercentile(m.Name); !isPercentile {
+		tail = 0 // One request can raise a mean or a maximum without bound, and its client adds no further victims.
+	}
+	unsettled := (o & (outcome.GrowingBacklog | EndedTooSoon&^outcome.NoRecovery)).Cause()
+	switch open := r.Settings().Rate > 0; {
+	case omitsClients && o.Has(outcome.ShutOut):
+		return outcome.ShutOut
+	case unsettled == outcome.GrowingBacklog: // Hides has exempted a class that keeps up.
+		return 0
+	case open && unsettled == 0 && mayExceedCapacity(r):
+		return outcome.ShortWindow
+	case open, omitsClients, float64(stuck) > tail*float64(k.Requests()): // The queue of an open loop has no limit.
+		return unsettled
+	default:
+		return 0
+	}
+}
+
+// mayExceedCapacity reports whether an open loop looks steady, but has too few requests to show that it keeps up. Its queue
+// starts empty, and takes a while to grow if the load is slightly too high.
+func mayExceedCapacity(r *result.Result) bool {
+	const (
+		// The utilization of the clients has a relative standard error of about 1/√n after n requests.
+		standardErrors = 4
+		// Conflicts lower the capacity as requests accumulate, which takes a chance burst of arrivals.
+		fewestContended = 1000
+	)
+	if r.Faulted() || r.Phases != nil || r.TurnedAway+r.GivenUp > 0 { // The first two vary the load, and the last sheds it.
+		return false
+	}
+	s, ended := r.Settings(), float64(r.Requests()-r.Unfinished)
+	servers := s.Clients
+	if s.MPL > 0 {
+		servers = min(servers, s.MPL)
+	}
+	service := float64(r.Latency.MeanNS) * (1 - r.Breakdown.Share(wire.PartAdmission)) / 1e9
+	utilization := s.Rate * service / float64(servers)
+	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && runset.ConflictShare(r) >= runset.Contended
+}
+
+// shutOutShare returns the share of all clients that are shut out with a request of the metric's class.
+func shutOutShare(m metric.Metric, r *result.Result) float64 {
+	clients, _ := r.Measure(m.Class, metric.ShutOut)
+	return clients / float64(max(r.Settings().Clients, 1))
+}
+
+// unfinishedRefute reports whether a latency would miss its bound even if the unfinished requests that are already older
+// than the bound ended at once.
+func unfinishedRefute(c metric.Comparison, r *result.Result) bool {
+	if _, isLatency := c.Metric.Tail(); !isLatency {
+		return false
+	}
+	committed, unfinished := r.Histograms(r.MeasuredClass(c.Metric.Class))
+	unfinished = slices.DeleteFunc(unfinished, func(b percentile.Bucket) bool { return float64(b.Max()) <= c.Bound })
+	all := percentile.Merge(committed, unfinished)
+	switch p, isPercentile := metric.ParsePercentile(c.Metric.Name); {
+	case len(unfinished) == 0:
+		return false
+	case isPercentile:
+		return !c.Holds(float64(all.At(p)))
+	case c.Metric.Name == result.MeanLatencyMetric.Name:
+		return !c.Holds(all.Mean())
+	default: // the maximum
+		return true
+	}
+}

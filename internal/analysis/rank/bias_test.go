@@ -1,0 +1,26 @@
+package rank_test
+
+import (
+	"testing"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
+)
+
+// Both protocols give up equally many requests, so neither has done other work.
+func TestBiasedValueDoesNotWin(t *testing.T) {
+	for percent, want := range map[uint64]string{0: "2pl", 2: ""} {
+		var runs []*result.Result
+		for seed := range 5 {
+			for i, protocol := range []string{"2pl", "occ"} {
+				r := fake.Run(protocol, 1000, 10, "protocol", protocol, "seed", seed+1)
+				r.Latency.P99NS, r.GivenUp = int64(i+1)*10e6+int64(seed)*1e4, r.Committed*percent/100
+				runs = append(runs, r)
+			}
+		}
+		if got := rank.Compare(rank.ByP99, runs).Configurations[0].Standing().Best(); got != want {
+			t.Errorf("with %d%% given up, the best is %q, want %q", percent, got, want)
+		}
+	}
+}
