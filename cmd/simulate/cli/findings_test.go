@@ -137,6 +137,7 @@ func testOtherFindings(t *testing.T) {
 		"no-interval":        tiny + "--protocol 2pl,occ --metric p50",
 		"latency-bound":      "--replication quorum --protocol 2pl,occ --distribution uniform --clients 4 --requests 300",
 		"no-effect":          tiny + "--protocol occ --max-attempts 3 --backoff-max 1s,5s",
+		"open-winner":        "--protocol 2pl,occ --distribution uniform --keys 200,300 --ops 5,6 --clients 4 --replication none --shards 1 --requests 200 --warmup 20ms --seed 1..3",
 		"no-deadline":        tiny + "--protocol 2pl --deadline none,1s",
 		"unequal-thresholds": tiny + "--protocol occ --clients 200 --fsync 100us,10ms --metric late",
 		"baseline-notes":     "--protocol occ --keys 50 --distribution uniform --duration 300ms --warmup 10ms --fault none --fault pause:n1@200ms+10ms",

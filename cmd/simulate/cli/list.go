@@ -37,7 +37,7 @@ var listings = []listing{
 	{"networks", "--network", networkItems, nil},
 	{"faults", "--fault partition:leader0@1s+2s (see simulate list faults)", faultItems, omitItems},
 	{"durations", "--think exp:2ms, or any random time (see simulate list durations)", durationItems, omitItems},
-	{"experiments", "--spec skew", experimentItems, writeNames},
+	{"experiments", "--spec", experimentItems, nil},
 	{"assignments", "test --assignment", assignmentItems, nil},
 	{"metrics", "--metric p99 (see simulate list metrics)", metricItems, omitItems},
 	{"fields", "of a run in --format json (see simulate list fields)", fieldItems, omitItems},

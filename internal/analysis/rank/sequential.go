@@ -3,6 +3,8 @@ package rank
 import (
 	"math"
 	"slices"
+
+	"interleave/reports/result"
 )
 
 // This file has the group sequential test of a sweep with automatic seeds. Such a sweep looks at its results repeatedly, and
@@ -82,4 +84,18 @@ func (s Standing) Open() []Variant {
 		return nil
 	}
 	return open
+}
+
+// OpenCells returns the number of cells of a map that have too little data, and to which automatic seeds would add some.
+func (c *Comparison) OpenCells() (n int) {
+	fixed := func(r *result.Result) bool { return r.AutoSeeds || r.Peak != nil || r.Measured != nil }
+	if len(c.Swept) < 2 || c.JudgedByFaults() || slices.ContainsFunc(c.Results, fixed) {
+		return 0
+	}
+	for i := range c.Configurations {
+		if s := c.Configurations[i].Standing(); s.Verdict() == TooLittleData && s.Open() != nil && len(s.Variants[0].Runs) < MostSeeds/2 {
+			n++
+		}
+	}
+	return n
 }

@@ -25,6 +25,7 @@ const (
 	isolationNote       = "isolation-check"      // the isolation check has a gap
 	allowedAnomaly      = "allowed-anomaly"      // SQL transactions had an anomaly that their level allows
 	noInterval          = "no-interval"          // a single run has no confidence interval for the ranked metric
+	openWinner          = "open-winner"          // a map has cells that more seeds could decide
 	undefinedStarvation = "undefined-starvation" // a starved share is undefined, or follows another rule than the others
 	unequalThresholds   = "unequal-thresholds"   // the runs have very different starvation thresholds
 	latencyBound        = "latency-bound"        // the load is so light that throughput reflects only latency
@@ -36,8 +37,8 @@ const (
 
 // Kinds lists these kinds.
 var Kinds = []string{
-	incomplete, skippedChecks, isolationNote, allowedAnomaly, noInterval, undefinedStarvation, unequalThresholds, latencyBound,
-	noDeadline, noIsolation, noEffect, baselineNotes,
+	incomplete, skippedChecks, isolationNote, allowedAnomaly, noInterval, openWinner, undefinedStarvation, unequalThresholds,
+	latencyBound, noDeadline, noIsolation, noEffect, baselineNotes,
 }
 
 // A Writer words findings. Its zero value does so for simulate run.
@@ -100,6 +101,11 @@ func (w Writer) OfRanking(c *rank.Comparison) (all List) {
 	}
 	for _, text := range ranktext.SeedAdvice(c.Applicable(), w.Wording) {
 		all = append(all, Finding{Kind: noInterval, Severity: note.SeverityWarning, Text: text, Remedy: note.Changes{}.Set("seed", "1..5")})
+	}
+	if n := c.OpenCells(); n > 0 {
+		remedy := note.Changes{}.Set("seed", "auto")
+		text := w.Wording.Sprintf("Too little data at %s: %v adds seeds where needed", units.Plural(n, "point"), remedy.Message())
+		all = append(all, Finding{Kind: openWinner, Severity: note.SeverityWarning, Text: text, Remedy: remedy})
 	}
 	class, undefined, unequal := metric.All, note.SeverityWarning, note.SeverityInfo
 	if m := c.By.Metric(); m.CountsStarved() || m.Name == metric.Late {
