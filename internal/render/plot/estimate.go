@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
@@ -32,6 +33,8 @@ func (m Measure) Ends(i result.Interval, runs []*result.Result) Estimate {
 		return m.shareEnds(i, runs)
 	case m.By == rank.ByP99 && len(runs) == 1:
 		return p99Ends(i, runs[0])
+	case m.By.Metric().Unit == metric.Share && i.Mean >= 0 && i.Mean <= 1: // A t interval does not know the limits of a share.
+		return Estimate{i, max(i.Mean-i.Half, 0), min(i.Mean+i.Half, 1)}
 	default:
 		return Symmetric(i)
 	}

@@ -35,10 +35,11 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	return cell
 }
 
-// IntervalText returns the half-width of a variant's confidence interval or, if that is wide, its ends.
+// IntervalText returns the half-width of a variant's confidence interval or, if that is wide or would
+// take a share beyond 100%, its ends.
 func IntervalText(v *rank.Variant) string {
 	switch m, i := v.By.Metric(), v.Value; {
-	case i.Mean >= 0 && i.Half > i.Mean/2:
+	case i.Mean >= 0 && i.Half > i.Mean/2, m.Unit == metric.Share && i.Mean <= 1 && i.Mean+i.Half > 1:
 		e := plot.Measure{By: v.By}.Ends(i, v.Runs)
 		return "(" + FormatCell(v.By, max(e.Low, 0)) + " to " + FormatCell(v.By, e.High) + ")"
 	case m.Unit == metric.Rate && !units.HasDecimals(i.Mean):
