@@ -78,8 +78,8 @@ func swingsOf(q *sensreport.Question) (all []swing) {
 	return append(assumptions, slices.DeleteFunc(all, func(s swing) bool { return !s.design })...)
 }
 
-// valueRoom is the least width of the label at the end of a bar.
-const valueRoom = 66
+// A row of a tornado chart has a line of labels above its bars, so that the bars can take the whole width.
+const tornadoRow, tornadoBar, tornadoMargin = 30.0, 10.0, 10.0
 
 // tornado draws a bar from the given margin to that under each setting's most extreme alternatives.
 func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
@@ -109,21 +109,13 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 	c.shows = axisTitle + " as each setting varies"
 	c.captionOnly = tornadoCaveats(q)
 	swings, given, colours := swingsOf(q), q.Margin.Value, sideColours(q)
-	var names []string
-	for _, s := range swings {
-		if s.design {
-			s.setting = "design: " + s.setting
-		}
-		names = append(names, s.setting)
-	}
-	rows := rowsOf(names, draw.Width)
-	rows.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
-	x := axis{Scale: marginScale(swings, given, rows.nameWidth+valueRoom, draw.Width-valueRoom), name: axisTitle, unit: "×"}
+	rows := &rows{names: make([][]string, len(swings)), width: draw.Width, height: tornadoRow}
+	x := axis{Scale: marginScale(swings, given, tornadoMargin, draw.Width-tornadoMargin), name: axisTitle, unit: "×"}
 	c.Height = rows.axis(c.Canvas, x)
-	c.Canvas.Line("axis", x.At(1), top-2, x.At(1), rows.bottom())
 	for i, s := range swings {
-		y := rows.middle(i)
-		rows.write(c.Canvas, i, "")
+		y := rows.middle(i) + tornadoBar/2
+		c.Canvas.Line("range", x.At(1), y-tornadoBar/2-2, x.At(1), y+tornadoBar/2+4) // It must not cross the labels.
+		s.label(c.Canvas, x.At(given), y-tornadoBar/2-3)
 		for side, a := range []*sensreport.Alternative{s.least, s.greatest} {
 			if a == nil {
 				continue
@@ -134,20 +126,28 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 				class += " pale"
 			}
 			c.Canvas.Begin(colours[side], a.Flags+": "+senstext.Factor(m))
-			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
+			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-tornadoBar/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), tornadoBar)
 			c.Canvas.Line("range", x.At(m.Low), y, x.At(m.High), y)
 			c.Canvas.End()
-			if side == 0 {
-				end := x.At(min(m.Low, cmp.Or(s.greatest, a).Margin.Extent().Low)) - 3
-				c.Canvas.Text("mark", end, y+4, draw.End, draw.Shortened(valueLabel(a), end-rows.nameWidth+4))
-			} else {
-				start := x.At(max(m.High, cmp.Or(s.least, a).Margin.Extent().High)) + 3
-				c.Canvas.Text("mark", start, y+4, draw.Start, draw.Shortened(valueLabel(a), draw.Width-start))
-			}
 		}
 	}
 	c.addHeading(c.Title)
 	return c
+}
+
+// label writes the alternative of each side on its side of the given margin, which is at x, as far as there is room.
+func (s *swing) label(c *draw.Canvas, x, baseline float64) {
+	const gap = 5
+	left, right := alternativeLabel(s.least), alternativeLabel(s.greatest)
+	if left+right == "" {
+		left = s.setting + " has no effect"
+	}
+	room := draw.Width - 2*gap
+	left = draw.Shortened(left, max(room/2, room-draw.TextWidth(right)))
+	right = draw.Shortened(right, room-draw.TextWidth(left))
+	x = min(max(x, draw.TextWidth(left)+gap), draw.Width-gap-draw.TextWidth(right))
+	c.Text("in-cell", x-gap, baseline, draw.End, left)
+	c.Text("in-cell", x+gap, baseline, draw.Start, right)
 }
 
 // tornadoCaveats returns the caveats of the two protocols of the margin.
@@ -219,15 +219,21 @@ func tornadoTable(q *sensreport.Question) Table {
 	return t
 }
 
-// valueLabel lists the values of an alternative. It uses commas, because a plus sign between numbers reads as a sum.
-// A distribution whose text would be cut off is given by its mean, after a tilde.
-func valueLabel(a *sensreport.Alternative) string {
-	values := make([]string, len(a.Changes))
-	for i, c := range a.Changes {
-		values[i] = c.Value
-		if d, err := rng.ParseDist(c.Value); err == nil && draw.TextWidth(c.Value) > valueRoom {
-			values[i] = "~" + units.Time(int64(d.Mean()))
-		}
+// alternativeLabel lists the settings and values of an alternative, which may be nil. A distribution with several
+// parameters is given by its mean, after a tilde.
+func alternativeLabel(a *sensreport.Alternative) string {
+	if a == nil {
+		return ""
 	}
-	return strings.Join(values, ", ")
+	var changes []string
+	for _, c := range a.Changes {
+		if d, err := rng.ParseDist(c.Value); err == nil && strings.Contains(c.Value, ",") {
+			c.Value = "~" + units.Time(int64(d.Mean()))
+		}
+		changes = append(changes, c.Setting+" "+c.Value)
+	}
+	if a.DesignChoice {
+		return "design: " + strings.Join(changes, ", ")
+	}
+	return strings.Join(changes, ", ")
 }
