@@ -21,13 +21,10 @@ const (
 )
 
 // chart draws the measure m for the panel's protocols: as lines or groups of bars along its axis, or else as a bar for each.
-// With sharesY, the y-axis has no title, because the panel to the left has the same.
-func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
+// Its axis covers the panels of its figure. With sharesY, that has no title, because the panel to the left has the same.
+func (s *Set) chart(p *panel, figure []panel, m *measure, width float64, sharesY bool) Chart {
 	c := s.showing(Chart{Kind: m.Kind, Of: m.class, Under: p.title, Title: m.title(), Note: m.intervals(variantsIn(p.confs...)), notes: p.axisNotes(s)}, m.By, p.confs...)
-	bars, lines := s.extentsOf(m)
-	if s.small { // On a common scale, one fast configuration would shrink the values of the others to nothing.
-		bars, lines = m.extents([]panel{*p}, s.view.Layout.YScale)
-	}
+	bars, lines := m.extents(figure, s.view.Layout.YScale)
 	c.width, c.shows = width, m.name+p.against()
 	var values axis
 	_, bottom := s.area()
@@ -63,15 +60,6 @@ func (s *Set) chart(p *panel, m *measure, width float64, sharesY bool) Chart {
 		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
 	}
 	return c
-}
-
-// extentsOf returns measure.extents over all panels, which it computes only once.
-func (s *Set) extentsOf(m *measure) (bars, lines *plot.Extent) {
-	if _, known := s.extents[m.column]; !known {
-		bars, lines = m.extents(s.panels, s.view.Layout.YScale)
-		s.extents[m.column] = [2]*plot.Extent{bars, lines}
-	}
-	return s.extents[m.column][0], s.extents[m.column][1]
 }
 
 // rows is the layout of a bar chart. Names that are too long for their column are wrapped.

@@ -16,13 +16,12 @@ import (
 // 99.9% are equally far apart. The latency of an unfinished request is unknown, so it has no place on a line. If that
 // hides the tail, its age is marked in a strip below the lines, on the same horizontal axis.
 type cdfPlot struct {
-	set     *Set
-	all     []distribution
-	x       axis
-	y       *draw.Scale
-	ticks   []float64 // the percentiles that have a grid line and markers
-	canvas  draw.Canvas
-	markers markerSet
+	set    *Set
+	all    []distribution
+	x      axis
+	y      *draw.Scale
+	ticks  []float64 // the percentiles that have a grid line and markers
+	canvas draw.Canvas
 }
 
 const (
@@ -153,7 +152,7 @@ func (p *cdfPlot) markPercentile(percent float64) {
 
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
 	p.canvas.Begin("", displayName(d.variant)+": "+tooltip)
-	p.markers.draw(&p.canvas, p.set.lookOf(d.variant), position{p.x.At(float64(ns)), y}, markerScale)
+	p.set.lookOf(d.variant).drawMarker(&p.canvas, position{p.x.At(float64(ns)), y})
 	p.canvas.End()
 }
 

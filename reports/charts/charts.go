@@ -105,7 +105,6 @@ type Set struct {
 	view       *rank.View
 	confs      []*configuration
 	confOf     map[*reports.Entry]*configuration
-	extents    map[string][2]*plot.Extent // see extentsOf
 	captions   captions
 	panels     []panel
 	best       *Set             // see atBestValues
@@ -148,7 +147,7 @@ func New(o *reports.Overview) *Set { return newSet(o, screenFormat) }
 func newSet(o *reports.Overview, f format) *Set {
 	s := &Set{
 		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
-		confOf: map[*reports.Entry]*configuration{}, extents: map[string][2]*plot.Extent{}, ofRanking: map[rank.By]findings.List{},
+		confOf: map[*reports.Entry]*configuration{}, ofRanking: map[rank.By]findings.List{},
 		confs: configurationsOf(o, f.forPaper), format: f,
 	}
 	if s.view == nil { // The caller has built the overview.
@@ -339,7 +338,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 			if (m.ranked || m.Measure == plot.Missed || s.small) && len(by) > 1 && !hasValues() {
 				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
-			c := s.chart(&p, new(s.relative(m)), s.width, false)
+			c := s.chart(&p, []panel{p}, new(s.relative(m)), s.width, false)
 			c.Data = s.table(p.confs, slices.Concat(p.swept(s), peakColumn(p.confs), s.columns(m)))
 			g.Legend = c.Legend
 			if s.small {

@@ -24,12 +24,10 @@ type curvePlot struct {
 	x, y      axis
 	canvas    *draw.Canvas
 	labels    labelPlacer
-	markers   markerSet
 	hasArrows bool // some error bar is open
 }
 
-// newCurvePlot chooses the axes. Unlike other charts, each panel has its own, because peaks often differ by orders of
-// magnitude between panels.
+// newCurvePlot chooses the axes.
 func newCurvePlot(s *Set, p *loadPanel, latency int) *curvePlot {
 	var throughputs, latencies, maxima []float64
 	for i := range p.curves {
@@ -158,13 +156,13 @@ func (p *curvePlot) drawCurve(c *loadCurve) {
 }
 
 // drawMarker draws the marker of a point, unless it is a prediction.
-func (p *curvePlot) drawMarker(c *loadCurve, centre position, scale float64) {
+func (p *curvePlot) drawMarker(c *loadCurve, centre position) {
 	if !p.set.predictions.isPredicted(c.variant.Name) {
-		p.markers.draw(p.canvas, p.set.lookOf(c.variant), centre, scale)
+		p.set.lookOf(c.variant).drawMarker(p.canvas, centre)
 	}
 }
 
-// drawPoint draws a small marker, or a cross for an excluded point.
+// drawPoint draws a marker, or a cross for an excluded point.
 func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	const arm = 3
 	centre := p.position(at)
@@ -175,7 +173,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 		p.canvas.Line("spread", x-arm, y-arm, x+arm, y+arm)
 		p.canvas.Line("spread", x-arm, y+arm, x+arm, y-arm)
 	} else {
-		p.drawMarker(c, centre, markerScale)
+		p.drawMarker(c, centre)
 	}
 	if at.unsteady() {
 		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
@@ -184,7 +182,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 	p.canvas.End()
 }
 
-// drawPeak draws a full-size marker with its ring and error bars. The other points have none, which would hide the curves.
+// drawPeak draws a marker with its ring and error bars. The other points have none, which would hide the curves.
 func (p *curvePlot) drawPeak(c *loadCurve) {
 	centre := p.position(c.peak)
 	rate, latency := plot.Symmetric(c.peak.throughput), c.peak.latency[p.latency]
@@ -196,7 +194,7 @@ func (p *curvePlot) drawPeak(c *loadCurve) {
 	}
 	p.labels.avoidLine(drawErrorBar(p.canvas, "spread", rate, p.x.Scale, centre.y))
 	p.labels.avoidLine(drawErrorBar(p.canvas, "spread", latency, p.y.Scale, centre.x))
-	p.drawMarker(c, centre, 1)
+	p.drawMarker(c, centre)
 	p.canvas.End()
 }
 

@@ -20,10 +20,9 @@ type linePlot struct {
 	width    float64      // 0 means draw.Width
 	left     float64      // the position of the y-axis; 0 means plotLeft
 	swept    *plot.XScale // it places the values that x cannot; nil unless x is a swept dimension
-	markers  markerSet
-	banded   bool      // the intervals of the points form a band around each line
-	dividers []float64 // the values of x that get a vertical line
-	hidesX   bool      // another plot below it has the labels of the x-axis
+	banded   bool         // the intervals of the points form a band around each line
+	dividers []float64    // the values of x that get a vertical line
+	hidesX   bool         // another plot below it has the labels of the x-axis
 }
 
 // line is the series of one protocol. It has a gap wherever a value is missing.
@@ -96,14 +95,9 @@ func (p *linePlot) draw() (*draw.Canvas, float64) {
 		c.Path("line "+seriesstyle.Line(l.style), p.path(l.points))
 		c.End()
 	}
-	var points draw.Canvas // No line may cover a marker.
-	for i := range p.lines {
-		p.drawPoints(&points, &p.lines[i])
+	for i := range p.lines { // No line may cover a marker.
+		p.drawPoints(c, &p.lines[i])
 	}
-	for _, outline := range p.markers.outlines {
-		c.Path("hollow", outline)
-	}
-	c.Add(&points)
 	c.End()
 	return c, height
 }
@@ -137,7 +131,7 @@ func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 		if !l.noMarkers {
 			drawErrorBar(c, "spread", at.interval, p.y.Scale, x)
 			c.Begin("", at.tooltip)
-			p.markers.draw(c, l.lineLook, position{x, y}, markerScale)
+			l.drawMarker(c, position{x, y})
 			c.End()
 		}
 	}
@@ -190,9 +184,6 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 func (p *linePlot) drawAlong(c *Chart, xs []dimension.Value) {
 	scale, bottom := p.swept, p.y.Start
 	c.Canvas, c.Height = p.draw()
-	if p.markers.outlines != nil {
-		c.notes = append(c.notes, nestingNote)
-	}
 	if last := xs[len(xs)-1]; math.IsInf(last.Position().Magnitude, 1) {
 		text := last.Tick()
 		if draw.TextWidth(text+p.x.label(scale.To))/2 > scale.Beyond-scale.End {

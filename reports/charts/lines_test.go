@@ -1,8 +1,10 @@
 package charts
 
 import (
+	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/internal/analysis/dimension"
@@ -35,7 +37,7 @@ func (s *shapes) Paint(ink draw.Ink) {
 }
 
 // The markers of these protocols are a circle, a square and a diamond, whose centres are those of their corners.
-func TestEqualSeriesAreAllVisibleAtTheirData(t *testing.T) {
+func TestMarkersThatCoincideKeepTheirPlaceAndSize(t *testing.T) {
 	runs := runsIn(sweep([]string{"2pl", "to", "si"}, "clients", []string{"4", "8"}).confs...)
 	for _, r := range runs {
 		r.Throughput, r.Classes = float64(1000*r.Settings().Clients), halfOfHundred("", 0).Classes[:1]
@@ -45,7 +47,6 @@ func TestEqualSeriesAreAllVisibleAtTheirData(t *testing.T) {
 	for _, c := range all {
 		s := shapes{painted: map[string][]shape{}}
 		c.Canvas.Print(&s)
-		var inner []box // the markers of the previous series
 		for _, colour := range []string{"#0b5394", "#d96a00", "#c0408a"} {
 			line, markers := s.painted[colour][0], []box{}
 			for _, m := range s.painted[colour][1:] {
@@ -58,19 +59,36 @@ func TestEqualSeriesAreAllVisibleAtTheirData(t *testing.T) {
 				if c.Kind != "latency-cdf" && !slices.ContainsFunc(line.corners, isCentre) { // A CDF has markers between its steps.
 					t.Errorf("%s: the marker at %v is not on the line %v", c.FileName(), b.position, line.corners)
 				}
-				surrounds := func(o box) bool { return isCentre(o.position) && b.halfWidth > o.halfWidth+1.5 }
-				if inner != nil && (m.Fill != "" || !slices.ContainsFunc(inner, surrounds)) {
-					t.Errorf("%s: the marker %v is no outline around one of %v", c.FileName(), b, inner)
+				if b.halfWidth > 4 || m.Fill == "" {
+					t.Errorf("%s: the marker %v is large or open", c.FileName(), b)
 				}
 				markers = append(markers, b)
 			}
-			if inner = markers; len(markers) == 0 {
-				t.Errorf("%s has no markers in %s", c.FileName(), colour)
+			if len(markers) == 0 || slices.ContainsFunc(markers, func(b box) bool { return math.Abs(b.halfWidth-markers[0].halfWidth) > 1e-6 }) {
+				t.Errorf("%s has the markers %v in %s, want some of one size", c.FileName(), markers, colour)
 			}
 		}
 	}
 	if len(all) != 6 {
 		t.Errorf("got %d charts, want two of the measures, two load curves and two CDFs", len(all))
+	}
+}
+
+func TestOnlyThePanelsOfOneFigureShareAnAxis(t *testing.T) {
+	var runs []*reports.Result
+	for keys, throughput := range []float64{2400, 14000} {
+		for ops := range 3 {
+			runs = append(runs, fake.Point("2pl", fmt.Sprintf(`"keys":%d,"ops":%d`, 1+keys, 1+ops), 1, throughput, 1))
+		}
+	}
+	highTicks := func(panels string) (counts []int) {
+		for _, c := range ForPaper(reports.Ranking{}.WithLayout(dimension.Layout{Panels: panels}).ChartOverview(runs)).Selected([]string{"throughput"}) {
+			counts = append(counts, strings.Count(textOf(&c), "15,000"))
+		}
+		return counts
+	}
+	if got := fmt.Sprint(highTicks(""), highTicks("keys")); got != "[0 1] [2]" {
+		t.Errorf("the figures have the tick 15,000 %s times, want [0 1] apart and [2] as panels", got)
 	}
 }
 

@@ -230,7 +230,7 @@ func (m *measure) intervals(variants []*reports.Entry) string {
 	}
 }
 
-// extents returns the range of m over all bar charts, and over all line charts. Charts of one kind use the same value axis.
+// extents returns the range of m over the panels with bars, and over those with lines. Panels of one kind have the same axis.
 func (m *measure) extents(panels []panel, wanted dimension.Scale) (bars, lines *plot.Extent) {
 	bars, lines = &plot.Extent{Wanted: wanted}, &plot.Extent{Wanted: wanted}
 	for i := range panels {

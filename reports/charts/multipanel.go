@@ -114,10 +114,14 @@ func (s *Set) figure(parts []subfigure, columns []column) Chart {
 	width := (out.width+panelGap)/float64(perRow) - panelGap
 	var confs []*configuration
 	var axisColumn []column
+	var panels []panel
+	for _, part := range parts {
+		panels = append(panels, *part.panel)
+	}
 	for i, y := 0, headingRoom; i < len(parts); i++ {
 		part := &parts[i]
 		sharesY := i%perRow > 0 && part.hasAxisOf(&parts[i-1])
-		c := s.chart(part.panel, new(s.relative(part.measure)), width, sharesY)
+		c := s.chart(part.panel, panels, new(s.relative(part.measure)), width, sharesY)
 		if i%perRow == 0 && i > 0 {
 			y = out.Height + rowGap
 		}

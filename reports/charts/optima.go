@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/render/plot"
 	"interleave/internal/render/ranktext"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -18,7 +17,7 @@ func (s *Set) atBestValues() *Set {
 		return nil
 	}
 	best, entries := *s, variantsIn(s.confs...)
-	best.confs, best.focus, best.optima, best.extents = nil, view.Focus(), nil, map[string][2]*plot.Extent{}
+	best.confs, best.focus, best.optima = nil, view.Focus(), nil
 	for _, c := range view.Configurations {
 		conf := &configuration{Values: c.Values, title: ranktext.StableTitle(c.Values), label: ranktext.Title(&c), origins: map[string]*configuration{}}
 		for _, v := range c.Variants {

@@ -34,7 +34,6 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		panels, c.focus = append(bestPanels(best), panels...), &best.Configurations[best.Focus()]
 	}
 	measures := slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes)
-	c.cover(panels, measures)
 	c.optima = plot.Rings(arranged)
 
 	text := summary.Narrate(ranked, results, webtext.Browser)
@@ -48,10 +47,8 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		if slices.Contains(panel.configurations, c.focus) {
 			v.Focus = i
 		}
-		if v.Answer.Mapped { // The map compares the pages, and a common scale would flatten the slice that a cell selects.
-			clear(c.extents)
-			c.cover(panels[i:i+1], measures)
-		}
+		clear(c.extents) // On a common scale, one fast page would flatten the others.
+		c.cover(panels[i:i+1], measures)
 		c.main = measuresFor(result.HasDeadlines(panel.runs()...))
 		p := c.page(&panel)
 		p.Sections = append(p.Sections, section{Title: "Values", Blocks: tables(summary.Values(arranged, panel.runs())...)}, details)

@@ -19,7 +19,7 @@ import (
 type plotter struct {
 	series    seriesSet
 	main      []measure
-	extents   map[measure]plot.Extent // shared by all panels, so that they can be compared
+	extents   map[measure]plot.Extent // see cover
 	timelines *timelineLinks
 	// incomplete has the first finished run of each variant that waits for others.
 	incomplete map[*reports.Result]bool

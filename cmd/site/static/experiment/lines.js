@@ -23,7 +23,7 @@ export function lineChart(chart, sweep, sharedCursor, onVictim) {
 	const markers = (/** @type {Point} */ point, /** @type {number} */ j) => {
 		const values = chart.lines.map(line => line[j]), showAll = points.length <= maxMarkers || j === cursor
 		const shown = bottomUp.filter(i => showAll || values[i].optimum || values[i].failed || values[i].unsteady)
-		return depthsOf(shown.map(i => values[i])).map((depth, k) => pointMarker(values[shown[k]], point, series[shown[k]], depth))
+		return shown.map(i => pointMarker(values[i], point, series[i]))
 	}
 	return h('div', {class: 'plot'},
 		h('svg', {...sharedCursor.slider(sweep), ...description, class: 'picture'},
@@ -82,31 +82,13 @@ function curves(segments, {style}, count) {
 }
 
 /**
- * Returns for each marker of one point how many of the earlier ones it would cover. As in the exported figures, it then
- * becomes an outline around them.
- * @param {Value[]} values
- */
-function depthsOf(values) {
-	const near = .04 // of the height of the plot
-	/** @type {number[]} */
-	const depths = []
-	for (const {mark} of values) {
-		const covered = depths.filter((_, i) => mark && Math.abs((values[i].mark?.at ?? Infinity) - mark.at) < near)
-		depths.push(Math.max(-1, ...covered) + 1)
-	}
-	return depths
-}
-
-/**
  * @param {Value} value
  * @param {Point} point
  * @param {Series} series
- * @param {number} depth
  */
-function pointMarker({mark, failed, unsteady, optimum}, point, {style, weak}, depth) {
-	const scales = [.85, 1.3, 1.7, 2.05], filled = weak ? 'point hollow' : 'dot'
+function pointMarker({mark, failed, unsteady, optimum}, point, {style, weak}) {
 	return mark && h('svg', {x: percent(point.at), y: percent(1 - mark.at)}, h('g', {class: style.colour},
-		h('path', {class: depth > 0 ? 'spread' : filled, d: style.marker, transform: `scale(${scales[Math.min(depth, scales.length - 1)]})`}),
+		h('path', {class: weak ? 'point hollow' : 'dot', d: style.marker, transform: 'scale(.85)'}),
 		optimum && h('circle', {class: 'optimum', r: 8}),
 		(failed || unsteady) && h('text', {class: failed ? 'failed' : undefined, y: -7, 'text-anchor': 'middle'}, failed ? '×' : '~'),
 	))
