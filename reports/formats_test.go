@@ -166,7 +166,7 @@ func TestStoredProceduresInDifferencesAndCrossovers(t *testing.T) {
 	if got := (Ranking{}).Crossovers(results); len(got) != 1 || got[0].Protocol != "b" || got[0].Overtaken != "a" {
 		t.Errorf("crossovers %+v, want b to overtake a", got)
 	}
-	if text, want := summaryLine(t, results...), "b (stored procedures) has the highest"; !strings.Contains(text, want) {
+	if text, want := summaryLine(t, results...), "and b (stored procedures) for clients 2"; !strings.Contains(text, want) {
 		t.Errorf("no %q in %s", want, text)
 	}
 }

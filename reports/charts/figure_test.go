@@ -51,7 +51,7 @@ func TestCaptionsNameTheirSettings(t *testing.T) {
 		run := c.Data.Rows[0].Runs[0]
 		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
 		if c.AtBestValues() { // Its x-axis is ops.
-			want[0] = "the best number of clients"
+			want[0] = "the optimal number of clients"
 		}
 		switch c.Kind {
 		case "map": // All settings vary within it.

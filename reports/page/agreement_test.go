@@ -16,7 +16,7 @@ import (
 
 // crossed returns a run of each of three protocols for every combination of values. An axis is a setting and its values.
 // Each throughput is different, and has three digits. With the n-th protocol, it is highest at the n-th value of each axis
-// but theta and workload.
+// but theta and workload. An axis of load must bracket these values, so it begins at 1 and has a fourth.
 func crossed(axes ...string) (runs []*reports.Result) {
 	for n, protocol := range []string{"2pl", "to", "occ"} {
 		type point struct {
@@ -66,15 +66,15 @@ func TestChartsDrawTheNumbersOfTheTable(t *testing.T) {
 		drawn  int  // of those, in the first charts
 	}{
 		{"", []string{"theta 0.3 0.6 0.9 1.2"}, false, 12, 12},
-		{"", []string{"theta 0.3 0.6 0.9 1.2", "clients 4 16 64"}, false, 12, 12},
-		{"", []string{"theta 0.3 0.9", "mpl 2 4 8 16"}, false, 6, 6},
-		{"", []string{"theta 0.3 0.6 0.9 1.2", "clients 16 64", "mpl 2 4 8"}, false, 12, 12},
-		{"", []string{"clients 16 32 64", "mpl 2 4 8"}, false, 3, 3},
-		{"", []string{"mpl 2 4 8"}, true, 3, 3},
-		{"", []string{`workload "bank" "queue"`, "mpl 2 4 8"}, true, 6, 3},
-		{"protocol", []string{"mpl 2 4 8"}, false, 3, 3},
-		{"theta", []string{"theta 0.3 0.9", "mpl 2 4 8"}, false, 6, 6},
-		{"mpl", []string{"theta 0.3 0.9", "mpl 2 4 8"}, true, 6, 3},
+		{"", []string{"theta 0.3 0.6 0.9 1.2", "clients 1 4 16 64"}, false, 12, 12},
+		{"", []string{"theta 0.3 0.9", "mpl 1 4 8 16"}, false, 6, 6},
+		{"", []string{"theta 0.3 0.6 0.9 1.2", "log-batch 16 64", "mpl 1 2 4 8"}, false, 12, 12},
+		{"", []string{"log-batch 16 32 64", "mpl 1 2 4 8"}, false, 3, 3},
+		{"", []string{"mpl 1 2 4 8"}, true, 3, 3},
+		{"", []string{`workload "bank" "queue"`, "mpl 1 2 4 8"}, true, 6, 3},
+		{"protocol", []string{"mpl 1 2 4 8"}, false, 3, 3},
+		{"theta", []string{"theta 0.3 0.9", "mpl 1 2 4 8"}, false, 6, 6},
+		{"mpl", []string{"theta 0.3 0.9", "mpl 1 2 4 8"}, true, 6, 3},
 	} {
 		var b strings.Builder
 		runs, by := crossed(c.axes...), reports.Ranking{}.WithLayout(dimension.Layout{X: c.x})
@@ -95,11 +95,11 @@ func TestChartsDrawTheNumbersOfTheTable(t *testing.T) {
 }
 
 func TestTheFigureOfTheBestValuesListsThem(t *testing.T) {
-	figure := charts.ForPaper(reports.Ranking{}.ChartOverview(crossed("theta 0.3 0.6 0.9", "clients 4 16 64"))).All()[0]
-	if got, want := figure.FileName()+": "+figure.Caption(), "throughput-zipfian-keys-best: zipfian keys, with the best number of clients for each"; got != want {
+	figure := charts.ForPaper(reports.Ranking{}.ChartOverview(crossed("theta 0.3 0.6 0.9", "clients 1 4 16 64"))).All()[0]
+	if got, want := figure.FileName()+": "+figure.Caption(), "throughput-zipfian-keys-best: zipfian keys, with the optimal number of clients for each"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	for _, want := range []string{"zipfian 0.3,4,2pl,0.3,900,", "zipfian 0.3,16,to,0.3,910,", "zipfian 0.9,64,occ,0.9,926,"} {
+	for _, want := range []string{"zipfian 0.3,1,2pl,0.3,900,", "zipfian 0.3,4,to,0.3,913,", "zipfian 0.9,16,occ,0.9,934,"} {
 		if csv := figure.Data.CSV(); !strings.Contains(csv, want) {
 			t.Errorf("%q is missing from\n%s", want, csv)
 		}

@@ -142,7 +142,7 @@ func (r *report) metrics() frame.Section {
 			row.Cells[0].Text = label.Capitals(row.Cells[0].Text)
 		}
 	}
-	optima := frame.Folded("Best values", frame.Table(best))
+	optima := frame.Folded("Optimal values", frame.Table(best))
 	return section("Main metrics", sharedGrid(chartsOf(r.main...)...)+optima+data(r.Figures(), "", "figures", false), sampled)
 }
 

@@ -70,7 +70,7 @@ func TestOptimaAcrossPagesAreNotRinged(t *testing.T) {
 }
 
 func TestTheFirstPageHasTheValuesOfTheTable(t *testing.T) {
-	const few, many = `"mpl":2,"ops":%d`, `"mpl":4,"ops":%d`
+	const few, many = `"log-batch":2,"ops":%d`, `"log-batch":4,"ops":%d`
 	results := slices.Concat(sweepOf("2pl", few, 900, 800, 700, 600), sweepOf("2pl", many, 950, 300, 200, 100),
 		sweepOf("to", few, 400, 350, 250, 150), sweepOf("to", many, 850, 750, 650, 50))
 	for i, r := range results {
@@ -87,7 +87,7 @@ func TestTheFirstPageHasTheValuesOfTheTable(t *testing.T) {
 		}
 	}
 	got := fmt.Sprint(p.Title, len(p.Charts[0].Lines), p.Charts[0].Files[0].Name, len(p.Charts[0].Files), len(v.Pages[1].Charts[0].Files))
-	if want := fmt.Sprint("With the best MPL for each", 2, "throughput-best", 1, 1); got != want {
+	if want := fmt.Sprint("With the optimal log-batch for each", 2, "throughput-best", 1, 1); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

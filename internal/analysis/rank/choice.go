@@ -58,6 +58,11 @@ func (c *Comparison) choose() *Choice {
 		best.Name, best.PlainName = s.Row.Name, s.Row.PlainName
 		conf.Variants = append(conf.Variants, best)
 	}
+	for _, o := range out.AtEdges() {
+		if conf := out.under(o.Values); o.atEdgeOfLoad && !out.OfValues && len(conf.Contenders()) > 1 {
+			conf.missesPeak = true
+		}
+	}
 	out.formFamily()
 	return out
 }
@@ -82,12 +87,27 @@ func (c *Choice) OptimumOf(v *Variant) *Optimum {
 }
 
 // Summarizes reports whether the variants can stand for the sweep. They cannot if a row's best mean comes from doing other
-// work, or if the choice is among policies, each of which is a design that deserves its row.
+// work, or if the choice is among policies, each of which is a design that deserves its row. Nor can they if the sweep has
+// missed an optimal load under all conditions.
 func (c *Choice) Summarizes() bool {
 	isPolicy := func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam && !v.Numeric() }
-	return c.OfValues || !slices.ContainsFunc(c.optima, func(o Optimum) bool {
+	misleads := func(o Optimum) bool {
 		return o.Outcome == Unlike || len(c.Chosen) == 1 && slices.ContainsFunc(o.Top.Point, isPolicy)
-	})
+	}
+	bracketed := func(conf Configuration) bool { return !conf.missesPeak }
+	return c.OfValues || !slices.ContainsFunc(c.optima, misleads) && slices.ContainsFunc(c.Configurations, bracketed)
+}
+
+// AtEdges returns the optima of the contenders that may do better beyond the range of the sweep.
+func (c *Choice) AtEdges() (all []*Optimum) {
+	for i := range c.Configurations {
+		for _, v := range c.Configurations[i].Contenders() {
+			if o := c.OptimumOf(&v); o != nil && o.MayLieBeyond() {
+				all = append(all, o)
+			}
+		}
+	}
+	return all
 }
 
 // AtBestValues returns a view of the values that the table of a Choice has. Its configurations are the sets of conditions,

@@ -14,6 +14,9 @@ type Configuration struct {
 	Stored   dimension.Point // one for each of Comparison.Heads
 	Variants []Variant
 	family   *family // nil unless its tests share their error rate with those of others
+	// missesPeak is set in a Choice if the sweep has not bracketed a contender's optimal load. Throughput rises and falls
+	// steeply with load, so a lead among the swept values would say nothing about the peaks.
+	missesPeak bool
 }
 
 // Texts returns the values of the swept settings as text.

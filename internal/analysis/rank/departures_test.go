@@ -46,10 +46,10 @@ func TestDependsOn(t *testing.T) {
 	}
 }
 
-// With mpl 2, occ would overtake its rival. The answer compares their best values, at which it would not.
+// With a batch of 2, occ would overtake its rival. The answer compares their best values, at which it would not.
 func TestADepartureIsJudgedAtTheBestValues(t *testing.T) {
 	departure := note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "differs", Effect: note.Handicap, Share: 0.2})
-	runs := []*result.Result{run("occ mpl=2", 100), run("occ mpl=4", 90), run("to mpl=2", 110), run("to mpl=4", 200)}
+	runs := []*result.Result{run("occ log-batch=2", 100), run("occ log-batch=4", 90), run("to log-batch=2", 110), run("to log-batch=4", 200)}
 	runs[0].AddNotes(departure)
 	want(t, "true false", compare(runs[0], runs[2]).DependsOn(departure), compare(runs...).DependsOn(departure))
 }

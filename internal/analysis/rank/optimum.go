@@ -2,7 +2,6 @@ package rank
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
@@ -84,11 +83,11 @@ func (c *Comparison) Choosable(d dimension.Dimension) bool {
 type Optimum struct {
 	Row Variant
 	Standing
-	Top  Variant   // it has the best mean, or ties with that and is better in the other main metrics
-	Tied []Variant // the others that the best mean does not beat, in the order of their values
-	// AtEdge says that Top has the best mean at the lowest or the highest value of a setting, so that a better one may lie
-	// beyond.
-	AtEdge bool
+	Top  Variant   // it has the best mean
+	Tied []Variant // the others that it does not beat, in the order of their values
+	// AtEdge says that Top has the lowest or the highest value of a setting, so that a better one may lie beyond.
+	AtEdge       bool
+	atEdgeOfLoad bool // that setting is one of LoadSettings
 }
 
 // IsTie reports whether all of Tied differ only negligibly from Top. Otherwise more data may tell them apart.
@@ -99,9 +98,18 @@ func (o *Optimum) IsTie() bool {
 // MayLieBeyond reports whether the metric may still improve at an end of the range: its best value is there,
 // and is not part of a plateau.
 func (o *Optimum) MayLieBeyond() bool {
+	if !o.AtEdge || !o.Top.Ranked() {
+		return false
+	}
+	if len(o.Variants) == 2 { // Even if they tie, they may lie on both sides of a peak.
+		return true
+	}
 	plateau := o.Tied != nil && o.IsTie() && len(o.Top.Point) == 1 // A tie in one setting says nothing about another.
-	return o.AtEdge && (o.Outcome == Decided || o.Outcome == Untested) && !plateau
+	return (o.Outcome == Decided || o.Outcome == Untested) && !plateau
 }
+
+// LoadSettings are those that determine the concurrency.
+var LoadSettings = []string{"mpl", "clients"}
 
 // withParamsSwept returns the comparison in which the values of the protocols' parameters are configurations.
 func (c *Comparison) withParamsSwept() *Comparison {
@@ -129,45 +137,17 @@ func optimaOf(sweeps []Sweep) (all []Optimum) {
 	return all
 }
 
-// largestSacrifice is the share of the best mean that a tie may cost. In noisy runs, far worse values are not beaten either.
-const largestSacrifice = 0.05
-
 func (s *Sweep) optimum() Optimum {
 	contenders := s.Contenders()
-	first := &contenders[0]
-	tied := slices.DeleteFunc(slices.Clone(contenders[1:]), func(v Variant) bool { return !v.Ranked() || first.Beats(&v) })
-	o := Optimum{Row: s.Row, Standing: s.Standing(), Top: *first}
-	// A value that could not be tested, or that did other work, is no tie.
-	if o.Outcome != Untested && o.Outcome != Unlike {
-		for _, v := range tied {
-			near := !first.Differs(&v) || math.Abs(v.Value.Mean-first.Value.Mean) <= largestSacrifice*first.Value.Mean
-			if near && v.betterOverall(&o.Top) {
-				o.Top = v
-			}
-		}
-	}
+	o := Optimum{Row: s.Row, Standing: s.Standing(), Top: contenders[0]}
 	for _, v := range s.Variants {
-		if v.Name != o.Top.Name && (v.Name == first.Name || v.among(tied)) {
+		if v.among(contenders[1:]) && v.Ranked() && !o.Top.Beats(&v) {
 			o.Tied = append(o.Tied, v)
 		}
 	}
-	o.AtEdge = o.Top.Name == first.Name && slices.ContainsFunc(o.Top.Point, s.endsAt)
+	o.AtEdge = slices.ContainsFunc(o.Top.Point, s.endsAt)
+	o.atEdgeOfLoad = slices.ContainsFunc(o.Top.Point, func(v dimension.Value) bool { return slices.Contains(LoadSettings, v.Setting) && s.endsAt(v) })
 	return o
-}
-
-// betterOverall reports whether v beats o in more of the main metrics than o beats v.
-func (v *Variant) betterOverall(o *Variant) bool {
-	lead := 0
-	for _, by := range []By{{}, ByMissed, ByAbortRate, ByP99, ByStarved} {
-		by = by.For(slices.Concat(v.Runs, o.Runs))
-		switch x, y := NewVariant(v.Name, by, v.Runs), NewVariant(o.Name, by, o.Runs); {
-		case x.Beats(y):
-			lead++
-		case y.Beats(x):
-			lead--
-		}
-	}
-	return lead > 0
 }
 
 // endsAt reports whether a number is the lowest or the highest of its setting in the sweep, although others exist beyond it.

@@ -55,16 +55,8 @@ func TestAValueCannotBeBestByGivingUp(t *testing.T) {
 	want(t, "true", compare(run("a max-attempts=1", 90, givesUp), run("a max-attempts=9", 10)).Optima()[0].Outcome == Unlike)
 }
 
-func TestTheOtherMetricsBreakTies(t *testing.T) {
-	best := func(throughput, p99 float64, options ...option) []any {
-		limited := run("a mpl=8", throughput, options...)
-		limited.Latency.P99NS = int64(p99)
-		return optima(ByThroughput, run("a mpl=2", 10), limited, run("a mpl=9", 100))
-	}
-	want(t, "a[]: mpl 8 [mpl 9] false;", best(99, 50)...)
-	want(t, "a[]: mpl 8 [mpl 9] false;", best(96, 50, within(9))...)
-	want(t, "a[]: mpl 9 [mpl 8] true;", best(99, 200)...)
-	want(t, "a[]: mpl 9 [mpl 8] true;", best(99, 95, within(9))...) // the shorter tail may be noise
-	want(t, "a[]: mpl 9 [mpl 8] true;", best(92, 50, within(9))...) // so may the loss, but it is too large
-	want(t, "a[]: mpl 9 [] true;", best(96, 50)...)
+func TestOptimumHasTheBestMeanWhateverTheOtherMetrics(t *testing.T) {
+	limited := run("a mpl=8", 96, within(9))
+	limited.Latency.P99NS = 50
+	want(t, "a[]: mpl 9 [mpl 8] true;", optima(ByThroughput, run("a mpl=2", 10), limited, run("a mpl=9", 100))...)
 }

@@ -38,7 +38,7 @@ func (conf *Configuration) Standing() Standing {
 	switch {
 	case len(all) > 0 && !all[0].Ranked() && all[0].Exclusion() != NoIsolation:
 		s.Outcome = Unranked
-	case slices.ContainsFunc(all, func(v Variant) bool { return v.LacksSamples() }):
+	case slices.ContainsFunc(all, func(v Variant) bool { return v.LacksSamples() }), conf.missesPeak:
 		s.Outcome = Untested
 	case len(rivals) > 1:
 		var leaders int

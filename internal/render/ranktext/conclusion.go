@@ -35,7 +35,9 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 			o := choice.OptimumOf(&s.Leaders[0])
 			return o != nil && o.MayLieBeyond()
 		}
-		if w.ofValues && slices.ContainsFunc(c.Having(rank.Decided), atEdge) {
+		// A row that loses may be the one whose optimum the sweep has missed.
+		rowAtEdge := !w.ofValues && choice.AtEdges() != nil
+		if rowAtEdge || w.ofValues && slices.ContainsFunc(c.Having(rank.Decided), atEdge) {
 			ending = "; a better value may lie beyond the range."
 		}
 	}

@@ -35,6 +35,7 @@ func Optima(c *rank.Choice) (t answer.Table) {
 			}
 		}
 	}
+	t.Note = EdgeLegend(t)
 	return t
 }
 
@@ -43,12 +44,30 @@ func OptimaText(c *rank.Choice, width int) string {
 	if c == nil {
 		return ""
 	}
-	return Optima(c).Plain().Text(width)
+	t := Optima(c)
+	if t.Note == "" {
+		return t.Plain().Text(width)
+	}
+	return t.Plain().Text(width) + prose.Wrap(t.Note, width, "  ") + "\n"
+}
+
+// EdgeMark follows an optimum that may lie beyond the range of the sweep.
+const EdgeMark = "(edge)"
+
+// EdgeLegend explains EdgeMark, or returns "" if the table does not have it.
+func EdgeLegend(t answer.Table) string {
+	for _, row := range t.Rows {
+		if slices.ContainsFunc(row.Cells, func(c answer.Cell) bool { return strings.HasSuffix(c.Interval, EdgeMark) }) {
+			return "edge: the sweep does not bracket the optimum"
+		}
+	}
+	return ""
 }
 
 // OptimumHeads returns the headings of OptimumCells.
 func OptimumHeads(c *rank.Choice) []string {
-	return []string{"best " + strings.Join(chosenNames(c), " / "), "ties with"}
+	// In a table, "best" marks a lead over the other rows, so a row's own best value is its optimum.
+	return []string{"optimal " + strings.Replace(strings.Join(chosenNames(c), " / "), "number of ", "", 1), "ties with"}
 }
 
 // OptimumCells returns the best value of a row, and the values that it does not beat. v is a variant of c.
@@ -64,7 +83,7 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 	case o.Outcome == rank.Unlike:
 		return []answer.Cell{{Text: "no winner", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
 	case o.MayLieBeyond():
-		best.Interval = "(edge of the range)"
+		best.Interval = EdgeMark
 	}
 	if o.Outcome == rank.Untested { // A value that could not be tested is no tie.
 		return []answer.Cell{best, {Text: Verdicts[rank.TooLittleData]}}
@@ -76,7 +95,7 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 	if len(tied)*len(c.Chosen) > prose.MaxListed {
 		tied = []string{units.Plural(len(tied), "other")}
 	}
-	ties := answer.Cell{Text: prose.OrNone(strings.Join(tied, ", "))}
+	ties := answer.Cell{Text: prose.OrNone(prose.Unbroken(strings.Join(tied, ", ")))}
 	if !o.IsTie() {
 		ties.Interval = "(within noise)"
 	}
@@ -85,12 +104,12 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 
 // RingsNote explains the optima that a chart marks.
 func RingsNote(by rank.By) string {
-	return "Rings: the " + Superlative(by) + " of each series; the other main metrics break ties"
+	return "Rings: the " + Superlative(by) + " of each series"
 }
 
 // AtBestValues says at which values a choice compares its rows.
 func AtBestValues(c *rank.Choice) string {
-	return "with the best " + prose.JoinAnd(chosenNames(c)) + " for each"
+	return "with the optimal " + prose.JoinAnd(chosenNames(c)) + " for each"
 }
 
 func chosenNames(c *rank.Choice) (names []string) {

@@ -38,7 +38,7 @@ func latencyBoundScope(c *rank.Comparison) (where string, found bool) {
 	switch {
 	case all:
 		return "", true
-	case titles == nil || slices.ContainsFunc(c.Swept, func(name string) bool { return slices.Contains(loads, name) }):
+	case titles == nil || slices.ContainsFunc(c.Swept, func(name string) bool { return slices.Contains(rank.LoadSettings, name) }):
 		return "", false
 	case len(titles) == 1:
 		return " for " + titles[0], true
@@ -46,6 +46,3 @@ func latencyBoundScope(c *rank.Comparison) (where string, found bool) {
 		return " in " + strconv.Itoa(len(titles)) + " of " + strconv.Itoa(len(c.Configurations)) + " configurations", true
 	}
 }
-
-// loads are the settings that determine the concurrency.
-var loads = []string{"mpl", "clients"}

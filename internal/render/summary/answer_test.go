@@ -51,8 +51,8 @@ func wantAnswer(t *testing.T, results []*result.Result, texts ...string) {
 func TestAnswerHasEachProtocolsBestValue(t *testing.T) {
 	const mpl = `"clients":64,"mpl":%d`
 	wantAnswer(t, slices.Concat(curve("2pl", mpl, 400, 500, 300), curve("to", mpl, 300, 699, 700)),
-		"With the best MPL for each, timestamp ordering (`TO`) has the highest throughput: 700 txn/s, a lead of 1.4×.",
-		"protocol | best MPL | ties with | throughput (txn/s) | abort rate | p99 latency | starved share\n",
+		"With the optimal MPL for each, timestamp ordering (`TO`) has the highest throughput: 700 txn/s, a lead of 1.4×.",
+		"protocol | optimal MPL | ties with | throughput (txn/s) | abort rate | p99 latency | starved share\n",
 		"TO | 8 | 4 | 700 ±7 [best] |", "2PL | 4 | – | 500 ±5 |")
 }
 
@@ -83,7 +83,7 @@ func TestAnswerCanBeCited(t *testing.T) {
 func TestTerminalStatesABestValueOnce(t *testing.T) {
 	for want, runs := range map[string][]*result.Result{ // order: independent cases
 		"timeout 4ms has the highest throughput: 500 txn/s": curve("2pl", `"param":{"2pl.timeout":"%dms"}`, 400, 500, 300),
-		"to 600/s 4 (edge of the range) – 2pl 500/s 4 (edge of the range) –": slices.Concat(
+		"to 600/s 4 (edge) – 2pl 500/s 4 (edge) – edge: the sweep does not bracket the optimum": slices.Concat(
 			curve("2pl", `"clients":%d`, 400, 500), curve("to", `"clients":%d`, 400, 600)),
 	} {
 		var b strings.Builder
@@ -97,9 +97,28 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 }
 
 func TestAnUntestedValueIsNoTie(t *testing.T) {
-	runs := slices.Concat(curve("2pl", `"clients":%d`, 900, 100), curve("to", `"clients":%d`, 500, 600))
+	runs := slices.Concat(curve("2pl", `"log-batch":%d`, 900, 100), curve("to", `"log-batch":%d`, 500, 600))
 	runs[0].Confidence.Throughput.Half = stats.NoInterval
-	wantAnswer(t, runs, "2PL | 2 (edge of the range) | too little data |", "`2PL` may do better beyond clients 2")
+	wantAnswer(t, runs, "2PL | 2 (edge) | too little data |", "edge: the sweep", "a better value may lie beyond the range",
+		"(`2PL` at log-batch 2; `TO` at log-batch 4)")
+}
+
+func TestUnbracketedLoadsAreComparedOneByOne(t *testing.T) {
+	runs := slices.Concat(curve("2pl", `"clients":%d`, 482, 228), curve("occ", `"clients":%d`, 480, 722))
+	wantAnswer(t, runs, "Optimistic concurrency control (`OCC`) has the highest throughput for clients 4, by 3.2×.\n", "does not bracket every optimum")
+}
+
+func TestBestHasOneMeaning(t *testing.T) {
+	runs := slices.Concat(curve("2pl", `"clients":%d`, 558, 759, 790, 681, 518, 419), curve("occ", `"clients":%d`, 534, 668, 742, 752, 766, 757))
+	runs[1].Latency.P99NS, runs[1].Confidence.P99NS.Mean, runs[1].Confidence.Throughput.Half = 1e6, 1e6, 50
+	var b strings.Builder
+	if err := Write(&b, rank.By{}, runs, layout.ScreenWidth); err != nil {
+		t.Fatal(err)
+	}
+	optima, columns, _ := strings.Cut(strings.Join(strings.Fields(b.String()), " "), "by clients")
+	if !strings.Contains(optima, "2pl 790/s 8 4 (within noise)") || strings.Contains(optima, "best") || !strings.Contains(columns, "best: beats the other") {
+		t.Errorf("want the highest value of 2pl, and best only as the mark of a column:\n%s", &b)
+	}
 }
 
 func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {
@@ -112,7 +131,7 @@ func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {
 
 func TestBestValueHasOnlyTheRowsOwnSettings(t *testing.T) {
 	wantAnswer(t, slices.Concat(curve("a", `"param":{"a.timeout":"%dms"}`, 1, 500, 1), curve("b", `"param":{"b.epoch":"%dms"}`, 1, 400, 1)),
-		"best epoch / timeout", "a | – / 4ms |", "b | 4ms / – |")
+		"optimal epoch / timeout", "a | – / 4ms |", "b | 4ms / – |")
 }
 
 func TestPoliciesKeepTheirRows(t *testing.T) {

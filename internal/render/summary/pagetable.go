@@ -3,6 +3,7 @@ package summary
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/dimension"
@@ -26,6 +27,7 @@ type pageTable struct {
 	*rank.Comparison
 	view    *rank.View   // has the series of the charts
 	choice  *rank.Choice // nil unless the variants are those of a choice
+	atEdges []*rank.Optimum
 	others  []*rank.Conclusion
 	columns []pageColumn
 	main    pageColumn
@@ -38,7 +40,11 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 		t.addFaults(s)
 		return t
 	}
-	if choice := t.Choice(); choice != nil && choice.Summarizes() {
+	choice := t.Choice()
+	if choice != nil && !choice.OfValues { // The sentence on a single row says itself if its optimum is at an edge.
+		t.atEdges = choice.AtEdges()
+	}
+	if choice != nil && choice.Summarizes() {
 		t.choice, t.Comparison = choice, choice.Comparison
 	}
 	if t.choice != nil && !t.choice.OfValues {
@@ -68,18 +74,19 @@ func (t *pageTable) caveats() (all caveat.List) {
 	return all
 }
 
-// edge warns if the best value of a row in first place may lie beyond the range.
+// edge warns if the optimum of a contender may lie beyond the range.
 func (t *pageTable) edge() []string {
-	if t.choice == nil || t.choice.OfValues { // The sentence on a single row says so itself.
+	var places []string
+	for _, o := range t.atEdges {
+		places = append(places, prose.Quoted(o.Row.PlainName)+" at "+ranktext.PointTitle(o.Top.Point))
+	}
+	if places = slices.Compact(slices.Sorted(slices.Values(places))); places == nil {
 		return nil
 	}
-	for _, conf := range slices.Backward(t.Configurations) {
-		top := &conf.Contenders()[0]
-		if o := t.choice.OptimumOf(top); o != nil && o.MayLieBeyond() {
-			return []string{"Edge of the range: " + prose.Quoted(top.PlainName) + " may do better beyond " + ranktext.PointTitle(top.Point) + "; widen the sweep."}
-		}
+	if len(places) > prose.MaxListed {
+		places = append(places[:prose.MaxListed-1], "others")
 	}
-	return nil
+	return []string{"The sweep does not bracket every optimum (" + strings.Join(places, "; ") + "); add values around these."}
 }
 
 func (t *pageTable) table() (out answer.Table) {
@@ -143,7 +150,7 @@ func (t *pageTable) symbols(table answer.Table) string {
 			weaker = "* " + ranktext.WeakerHeading
 		}
 	}
-	return prose.DotList([]string{best, tied, verdicts, intervals, weaker})
+	return prose.DotList([]string{best, tied, verdicts, ranktext.EdgeLegend(table), intervals, weaker})
 }
 
 func (t *pageTable) byRow(maxVariants int) answer.Table {
@@ -216,7 +223,7 @@ func (t *pageTable) mainCell(conf int, name string) answer.Cell {
 	if len(v.Point) > 0 && !t.choice.OfValues && cell.Mark != answer.Warning {
 		cell.Interval = "at " + ranktext.PointTitle(v.Point)
 		if o := t.choice.OptimumOf(v); o != nil && o.MayLieBeyond() {
-			cell.Interval += " (edge)"
+			cell.Interval += " " + ranktext.EdgeMark
 		}
 	}
 	return cell

@@ -39,6 +39,9 @@ func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
 		title += "; main overhead (% of latency) at " + last
 	}
 	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order)
+	if w.Choice() != nil && strings.Contains(g.Text(w.Width), string(answer.Best)) { // A reader may look for a row's optimum.
+		text += w.Wrap("best: beats the other protocols in its column")
+	}
 	return summaryBody{text: text}
 }
 
