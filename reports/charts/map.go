@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/summary"
@@ -20,7 +21,8 @@ import (
 // Map is the chart of who wins where, in one metric. It is part of the simulator's implementation.
 type Map struct {
 	Chart
-	Metric   string // the name of the metric
+	Metric   string // the heading of the metric
+	Name     string // its name in flags and links
 	Sentence string // says who wins where
 	Cells    []MapCell
 }
@@ -32,7 +34,7 @@ type MapCell struct {
 	X, Y, Width, Height float64
 }
 
-// Screen returns the picture without its heading, and its height.
+// Screen returns the picture, which has its title, and its height.
 func (m *Map) Screen() (svg string, height float64) {
 	var c draw.Canvas
 	c.Place(m.picture, 0, -headingRoom)
@@ -62,26 +64,34 @@ func (s *Set) Maps() (all []Map) {
 // The size of a map's text, the height of a line of it, and the width of a sample in its legend.
 const mapFont, mapLine, swatchWidth = 11.0, 13.0, 20.0
 
-// mapDrawing draws one map. Every winner is named in its cell, or else has its marker there, and the cells without a
-// winner have a word or a texture, so that nothing depends on colour.
+// A map with few rows has room for several lines in a cell, and one with many for a single line.
+const fewRows, manyRows = 5, 12
+
+// mapDrawing draws one map. The leaders are named in their cell, or else have a letter there, and the cells without a
+// lead have a word or a texture, so that nothing depends on colour.
 type mapDrawing struct {
 	*Set
 	grid    summary.Grid
 	canvas  draw.Canvas
-	colours map[string]string // the class of each winner that is drawn, by its name
+	colours map[string]string // the class of each leader that is drawn, by its name
 	legend  []Sample
+	// lettered has the names for which cells have only a letter, because they lack the room.
+	lettered []string
 }
 
 func (d *mapDrawing) draw() Map {
 	g := d.grid
-	m := Map{Metric: g.By.Metric().Heading(), Sentence: ranktext.Winners(g.Conclusion)}
+	m := Map{Metric: g.By.Metric().Heading(), Name: g.By.Metric().String(), Sentence: ranktext.Winners(g.Conclusion)}
 	var titles []string
 	for _, a := range g.Down {
 		titles = append(titles, axisTitle(a))
 	}
-	top := d.write(svgtext.Wrap(strings.Join(titles, ", "), d.width), "", 0, headingRoom, draw.Start) + 4
+	// No axis names the metric, so the title is part of the picture, even in a figure for a paper.
+	top := d.write(svgtext.Wrap(g.Title, d.width), "map-title", 0, headingRoom, draw.Start) + 4
+	top = d.write(svgtext.Wrap(strings.Join(titles, ", "), d.width), "", 0, top, draw.Start) + 4
 	labels, left, height := d.rowLabels()
 	width := (d.width - left - 1) / float64(len(g.Across.Labels))
+	height = max(height, d.heightForNames(width))
 	bottom := top + float64(height*float64(len(g.Cells)))
 	for row, standings := range g.Cells {
 		y := bottom - float64(height*float64(row+1))
@@ -97,11 +107,11 @@ func (d *mapDrawing) draw() Map {
 	end := d.write(svgtext.Wrap(axisTitle(g.Across), d.width-left), "", (left+d.width)/2, d.columnLabels(left, bottom+2, width)+1, draw.Middle)
 
 	c := Chart{Kind: "map", Title: g.Title, Canvas: &d.canvas, Height: d.drawLegend(end + 6), Data: d.data(), Note: g.Omitted}
-	c.shows = g.Title + ", with the winner's lead over the runner-up. " + m.Sentence
-	c.notes = []string{"In a tie, the lead is negligible. Other leads are tested at the 5% level, with a Bonferroni correction over all cells"}
+	c.shows = g.Title + ", with the lead over the best of the rest. " + m.Sentence
+	c.notes = []string{"A lead is that of the best value over the protocols that its cell does not name. It is tested at the 5% level, with a Bonferroni correction over all cells"}
 	m.Chart = d.showing(c, g.By, d.confs...)
 	m.weak = false // Only contenders are drawn.
-	m.addHeading(g.Title)
+	m.picture, m.pictureHeight = m.Canvas, m.Height
 	return m
 }
 
@@ -121,7 +131,6 @@ func (d *mapDrawing) write(lines []string, class string, x, y float64, at draw.A
 
 // rowLabels returns the lines of each row's label, the left edge of the cells, and the height of a row.
 func (d *mapDrawing) rowLabels() (labels [][]string, left, height float64) {
-	const fewRows, manyRows = 5, 12
 	switch rows := len(d.grid.Cells); {
 	case rows <= fewRows:
 		height = 34
@@ -160,9 +169,36 @@ func (d *mapDrawing) columnLabels(left, y, width float64) (end float64) {
 	return end
 }
 
+// mapTextWidth returns the width of a text in a cell or in the legend.
+func mapTextWidth(text string) float64 { return nameWidth(text) * mapFont / draw.FontSize }
+
+// wrapWords breaks a text into lines. Unlike svgtext.Wrap, it never breaks a word, which may be a name.
+func wrapWords(text string, width float64) (lines []string) {
+	for word := range strings.FieldsSeq(text) {
+		if last := len(lines) - 1; last >= 0 && mapTextWidth(lines[last]+" "+word) <= width-2 {
+			lines[last] += " " + word
+		} else {
+			lines = append(lines, word)
+		}
+	}
+	return lines
+}
+
+// heightForNames returns the height of a row in which every cell has room for its names and its margin, as far as the map
+// can afford that.
+func (d *mapDrawing) heightForNames(width float64) (height float64) {
+	const maxNameLines, padding = 3, 6
+	for _, s := range d.grid.Standings {
+		if n := len(wrapWords(ranktext.FrontNames(s), width)); n <= maxNameLines && len(d.grid.Cells) <= fewRows {
+			height = max(height, float64(mapLine*float64(n+1))+padding)
+		}
+	}
+	return height
+}
+
 // fitting returns the first of the alternatives whose lines fit a cell, or nil.
 func fitting(width, height float64, alternatives ...[]string) []string {
-	tooWide := func(line string) bool { return nameWidth(line)*mapFont/draw.FontSize > width-2 }
+	tooWide := func(line string) bool { return mapTextWidth(line) > width-2 }
 	for _, lines := range alternatives {
 		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 		if mapLine*float64(len(lines)) <= height && !slices.ContainsFunc(lines, tooWide) {
@@ -172,119 +208,156 @@ func fitting(width, height float64, alternatives ...[]string) []string {
 	return nil
 }
 
-func (d *mapDrawing) cell(s *rank.Standing, hint string, x, y, width, height float64) {
-	c, mark := &d.canvas, ranktext.MapCell(*s)
-	var lines []string
-	switch s.Verdict() {
-	case rank.Won:
-		named := fitting(width, height, []string{mark.Text}) != nil
-		style := d.styles[summary.SeriesOf(d.view, &s.Leaders[0])]
-		c.Begin(d.colour(ranktext.RowName(&s.Leaders[0]), style, named), hint)
-		c.Box("part shade"+itoa(s.Shade()), x, y, width, height)
-		if named {
-			lines = fitting(width, height, []string{mark.Text, mark.Interval}, []string{mark.Text + " " + mark.Interval}, []string{mark.Text})
-			break
-		}
-		if lines = fitting(width, height-mapLine, []string{mark.Interval}); len(lines) > 0 {
-			lines = slices.Insert(lines, 0, "") // the line of the marker
-		}
-		c.Path("point", seriesstyle.Marker(style, x+width/2, y+(height-float64(mapLine*float64(len(lines)/2)))/2))
-	case rank.TooLittleData:
-		c.Begin("", hint)
-		hatched(c, x, y, width, height)
-		if lines = fitting(width, height, []string{ranktext.Candidates(*s)}); len(lines) > 0 {
-			room := min(nameWidth(lines[0]), width-2)
-			c.Box("hollow", x+(width-room)/2, y+(height-mapLine)/2, room, mapLine)
-		}
-	case rank.Tied, rank.Incomparable:
-		c.Begin("", hint)
-		c.Box("grid hollow", x, y, width, height)
-		lines = fitting(width, height, []string{mark.Text, ranktext.Candidates(*s)}, []string{mark.Text})
+// cellText returns the lines of a cell. If names do not fit, it has their letter instead.
+func (d *mapDrawing) cellText(s *rank.Standing, width, height float64) []string {
+	mark := ranktext.MapCell(*s)
+	withMargin := func(names string) []string {
+		return fitting(width, height, append(wrapWords(names, width), mark.Interval), []string{names + " " + mark.Interval}, []string{names})
 	}
-	class := map[bool]string{true: "in-cell", false: "mark"}[s.Verdict() == rank.Won]
+	switch lines := withMargin(mark.Text); {
+	case isHatched(*s):
+		return nil
+	case mark.Text == ranktext.MapMarks[rank.Tied]:
+		return fitting(width, height, []string{mark.Text}, []string{ranktext.Verdicts[rank.Tied]})
+	case lines == nil && ranktext.FrontNames(*s) != "":
+		return withMargin(d.letter(mark.Text))
+	default:
+		return lines
+	}
+}
+
+// letter returns the letter that stands for some names.
+func (d *mapDrawing) letter(names string) string {
+	if !slices.Contains(d.lettered, names) {
+		d.lettered = append(d.lettered, names)
+	}
+	return strings.ToUpper(letterOf(slices.Index(d.lettered, names)))
+}
+
+func (d *mapDrawing) cell(s *rank.Standing, hint string, x, y, width, height float64) {
+	c, lines, class := &d.canvas, d.cellText(s, width, height), "mark"
+	c.Begin("", hint)
+	c.Box("hollow", x, y, width, height)
+	leaders, _ := s.Front()
+	slices.SortFunc(leaders, func(a, b rank.Variant) int { return cmp.Compare(a.Name, b.Name) })
+	for i := range leaders {
+		c.Begin(d.colour(&leaders[i]), "")
+		c.Path("fill shade"+itoa(s.Shade()), band(i, len(leaders), x, y, width, height))
+		c.End()
+		class = "in-cell"
+	}
+	if isHatched(*s) {
+		hatch(c, x, y, width, height)
+	}
+	c.Box("grid", x, y, width, height)
 	d.write(lines, class, x+width/2, y+(height-float64(mapLine*float64(len(lines))))/2, draw.Middle)
 	c.End()
 }
 
-// hatched draws an outlined box with diagonal lines.
-func hatched(c *draw.Canvas, x, y, width, height float64) {
+// band returns the i-th of n parts of a cell. The borders between them are slanted, so that they cannot pass for columns.
+func band(i, n int, x, y, width, height float64) (p draw.Path) {
+	border := func(i int) (top, bottom float64) {
+		middle, slant := x+width*float64(i)/float64(n), width/float64(2*n)
+		if i == 0 || i == n {
+			return middle, middle
+		}
+		return middle + slant, middle - slant
+	}
+	topLeft, bottomLeft := border(i)
+	topRight, bottomRight := border(i + 1)
+	p.Move(topLeft, y)
+	p.Line(topRight, y)
+	p.Line(bottomRight, y+height)
+	p.Line(bottomLeft, y+height)
+	p.Close()
+	return p
+}
+
+// isHatched reports whether there is too little data even to name the leaders.
+func isHatched(s rank.Standing) bool {
+	return s.Verdict() == rank.TooLittleData && s.Outcome != rank.Decided
+}
+
+// hatch fills a box with diagonal lines.
+func hatch(c *draw.Canvas, x, y, width, height float64) {
 	const gap = 6.0
 	var lines draw.Path
 	for offset := gap; offset < width+height; offset += gap {
 		lines.Move(x+max(0, offset-height), y+min(offset, height))
 		lines.Line(x+min(offset, width), y+max(0, offset-width))
 	}
-	c.Box("grid hollow", x, y, width, height)
 	c.Path("unknown", lines)
 }
 
-// colour returns the class of a winner, and adds it to the legend, with its marker unless its name fits a cell. It has
-// the colour of its series, unless another winner has that too, as the variants of one protocol do.
-func (d *mapDrawing) colour(name string, style int, named bool) string {
+// colour returns the class of a leader, and adds it to the legend. It has the colour of its series, unless another leader
+// has that too, as the variants of one protocol do.
+func (d *mapDrawing) colour(v *rank.Variant) string {
+	name := ranktext.RowName(v)
 	if colour, known := d.colours[name]; known {
 		return colour
 	}
-	colour, taken := seriesstyle.Colour(style), slices.Sorted(maps.Values(d.colours))
+	colour, taken := seriesstyle.Colour(d.styles[summary.SeriesOf(d.view, v)]), slices.Sorted(maps.Values(d.colours))
 	for i := draw.Colours - 1; i >= 0 && slices.Contains(taken, colour); i-- { // The first belong to the usual protocols.
 		colour = draw.Protocol(i)
 	}
-	sample := Sample{Text: name, Width: swatchWidth}
-	sample.Canvas.Begin(colour, "")
-	sample.Canvas.Box("part shade1", 0, 1, swatchWidth, SampleHeight-2)
-	if !named {
-		sample.Canvas.Path("point", seriesstyle.Marker(style, swatchWidth/2, SampleHeight/2))
-	}
-	sample.Canvas.End()
-	d.colours[name], d.legend = colour, append(d.legend, sample)
+	d.colours[name], d.legend = colour, append(d.legend, swatch(name, colour, 1))
 	return colour
+}
+
+func swatch(text, colour string, shade int) Sample {
+	s := Sample{Text: text, Width: swatchWidth}
+	s.Canvas.Begin(colour, "")
+	s.Canvas.Box("fill shade"+itoa(shade), 0, 1, swatchWidth, SampleHeight-2)
+	s.Canvas.End()
+	return s
 }
 
 // drawLegend draws the legend from y downwards, and returns the y at which it ends. It is part of the picture, and stands
 // below the cells so that they stay in place if the reader chooses another metric.
 func (d *mapDrawing) drawLegend(y float64) float64 {
-	x := 0.0
-	for _, s := range append(d.legend, d.keys()...) {
-		lines := svgtext.Wrap(s.Text, d.width-s.Width-sampleGap)
-		width := s.Width + sampleGap + nameWidth(s.Text)*mapFont/draw.FontSize
-		if x > 0 && x+width > d.width {
-			x, y = 0, y+SampleHeight+1
-		}
-		d.canvas.Place(&s.Canvas, x, y)
-		y = d.write(lines, "in-cell", x+s.Width+sampleGap, y+1.5, draw.Start) - mapLine - 1.5
-		x += width + entryGap
+	fills := d.legend
+	if slices.ContainsFunc(d.grid.Standings, isHatched) {
+		s := Sample{Text: ranktext.Verdicts[rank.TooLittleData], Width: swatchWidth}
+		hatch(&s.Canvas, 0.5, 1, swatchWidth, SampleHeight-2)
+		s.Canvas.Box("grid", 0.5, 1, swatchWidth, SampleHeight-2)
+		fills = append(fills, s)
 	}
-	return y + SampleHeight + 1
+	y = d.drawSamples(fills, y)
+	if d.grid.Leads != nil {
+		shades := []Sample{{Text: prose.Capitalized(ranktext.MarginLegend) + ":"}}
+		for shade, text := range ranktext.ShadeLabels(d.grid.By) {
+			shades = append(shades, swatch(text, "faint", shade))
+		}
+		y = d.drawSamples(shades, y)
+	}
+	var items, key []string
+	for _, names := range d.lettered {
+		items = append(items, d.letter(names)+": "+names)
+	}
+	for _, item := range append(items, ranktext.MapKey(d.grid.Conclusion)...) {
+		if last := len(key) - 1; last >= 0 && mapTextWidth(key[last]+" · "+item) <= d.width {
+			key[last] += " · " + item
+		} else {
+			key = append(key, wrapWords(item, d.width)...)
+		}
+	}
+	return d.write(key, "mark", 0, y, draw.Start) + 2
 }
 
-// keys returns the part of the legend that follows the winners.
-func (d *mapDrawing) keys() (all []Sample) {
-	for _, verdict := range []rank.Verdict{rank.Tied, rank.TooLittleData, rank.Incomparable} {
-		occurs := slices.ContainsFunc(d.grid.Standings, func(s rank.Standing) bool { return s.Verdict() == verdict })
-		sample := Sample{Text: ranktext.Verdicts[verdict], Width: swatchWidth}
-		sample.Canvas.Box("grid hollow", 0.5, 1, swatchWidth, SampleHeight-2)
-		switch {
-		case verdict == rank.TooLittleData:
-			hatched(&sample.Canvas, 0.5, 1, swatchWidth, SampleHeight-2)
-		case verdict == rank.Incomparable && !occurs:
-			continue
-		case verdict == rank.Incomparable:
-			sample.Canvas.Text("mark", swatchWidth/2, 12, draw.Middle, "–")
+// drawSamples draws entries of the legend in rows from y downwards, and returns the y at which they end.
+func (d *mapDrawing) drawSamples(samples []Sample, y float64) float64 {
+	x, end := 0.0, y
+	for _, s := range samples {
+		indent := s.Width + min(s.Width, sampleGap)
+		width := indent + mapTextWidth(s.Text)
+		if x > 0 && x+width > d.width {
+			x, y = 0, end
 		}
-		all = append(all, sample)
+		d.canvas.Place(&s.Canvas, x, y)
+		end = d.write(wrapWords(s.Text, d.width-indent), "in-cell", x+indent, y+1.5, draw.Start) + 2.5
+		x += width + entryGap
 	}
-	if d.legend == nil {
-		return all
-	}
-	if slices.ContainsFunc(d.grid.Standings, rank.Standing.Unopposed) {
-		all = append(all, Sample{Text: ranktext.UnopposedLegend})
-	}
-	shades := Sample{Text: ranktext.ShadeLegend(d.grid.By), Width: swatchWidth * 1.5}
-	shades.Canvas.Begin("faint", "")
-	for i := range 3 {
-		shades.Canvas.Box("part shade"+itoa(i), float64(i)*swatchWidth/2, 1, swatchWidth/2, SampleHeight-2)
-	}
-	shades.Canvas.End()
-	return append(all, shades)
+	return end
 }
 
 // data returns a row for each variant of every configuration, including those that the picture omits.

@@ -23,13 +23,17 @@ func TestMapIsAFigure(t *testing.T) {
 		t.Fatal(got)
 	}
 	c := &all[0]
-	if got, want := textOf(c), "0.3 tie 2PL 1.5× 0.6 TO 1.5× TO 1.5× 2PL 1.5× 1 2 3"; !strings.Contains(got, want) || !strings.Contains(got, "2PL TO tie too little data darker") {
-		t.Errorf("want %q and a legend in %q", want, got)
+	figure, height := c.Figure()
+	printed := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(figure.PrintSVG(c.Width(), height, 85, ""), " ")), " ")
+	const want = "Highest throughput among serializable protocols Zipfian skew (theta) 0.3 all tie 2PL 1.50× 0.6 TO 1.50× TO 1.50× 2PL 1.50× 1 2 3 " +
+		"Operations per transaction 2PL TO too little data Lead over the rest: &lt; 1.3× ≥ 1.3× ≥ 2.0× tie: negligible difference · compared: 2PL, TO"
+	if printed != want {
+		t.Errorf("the figure has %q, want %q", printed, want)
 	}
-	if got := textOf(&all[2]); !strings.Contains(got, "0.6 2PL 2.0× 2PL 2.0× tie") {
+	if got := textOf(&all[2]); !strings.Contains(got, "0.6 2PL 2.00× 2PL 2.00× all") {
 		t.Errorf("the map of latency has %q", got)
 	}
-	cell := `<g class="` + seriesstyle.Colour(seriesstyle.Of("to")) + `"><title>theta 0.6, ops 1: TO wins by 1.5×` + "\nTO: 1,500/s ±15\n2PL: 1,000/s ±10" + `</title><path class="part shade1"`
+	cell := "<title>theta 0.6, ops 1: TO wins by 1.50×\nTO: 1,500/s ±15\n2PL: 1,000/s ±10</title>"
 	if !strings.Contains(c.SVG(), cell) {
 		t.Errorf("want %s in %s", cell, c.SVG())
 	}
@@ -43,6 +47,30 @@ func TestMapIsAFigure(t *testing.T) {
 	}
 }
 
+// coloursOf returns the colours and shades in the cell whose tooltip begins with a text.
+func coloursOf(m *Map, tooltip string) (colours string) {
+	_, cell, _ := strings.Cut(m.SVG(), "<title>"+tooltip)
+	cell, _, _ = strings.Cut(cell, `class="grid"`)
+	for _, found := range regexp.MustCompile(`<g class="(c\d)"><path class="fill (shade\d)"`).FindAllStringSubmatch(cell, -1) {
+		colours += found[1] + " " + found[2] + " "
+	}
+	return colours
+}
+
+func TestSharedLeadHasItsColoursNamesAndMargin(t *testing.T) {
+	m := New(reports.NewOverview(fake.WithLoser(fake.Map("=t", "=="), "occ", 925))).Maps()[0]
+	colour := func(protocol string) string { return seriesstyle.Colour(seriesstyle.Of(protocol)) }
+	if got, want := coloursOf(&m, "theta 0.3, ops 1: 2PL, TO share a lead of 1.08×"), colour("2pl")+" shade0 "+colour("to")+" shade0 "; got != want {
+		t.Errorf("the shared lead has the colours %q, want %q", got, want)
+	}
+	if got, want := coloursOf(&m, "theta 0.3, ops 2"), colour("to")+" shade1 "; got != want {
+		t.Errorf("the sole lead has the colours %q, want %q", got, want)
+	}
+	if got := textOf(&m.Chart); !strings.Contains(got, "0.3 2PL, TO 1.08× TO 1.50×") || !strings.Contains(got, "compared: 2PL, OCC, TO") {
+		t.Error(got)
+	}
+}
+
 func TestCellNamesThoseThatTie(t *testing.T) {
 	runs := fake.Map("==", "==")
 	for _, r := range runs[:2] { // The noisy one keeps the others from sharing a significant lead.
@@ -50,7 +78,7 @@ func TestCellNamesThoseThatTie(t *testing.T) {
 	}
 	runs[9].Throughput, runs[9].Confidence.Throughput.Mean, runs[9].Confidence.Throughput.Half = 400, 400, 700
 	m := New(reports.NewOverview(runs)).Maps()[0]
-	if got := m.Cells[0].Lines[0]; got != "theta 0.3, ops 1: tie (2PL, TO)" || !strings.Contains(m.Data.CSV(), "occ,tie,,false,") {
+	if got := m.Cells[0].Lines[0]; got != "theta 0.3, ops 1: tie (2PL, TO)" || coloursOf(&m, got) != "" || !strings.Contains(m.Data.CSV(), "occ,tie,,false,") {
 		t.Errorf("%s, with\n%s", got, m.Data.CSV())
 	}
 }
@@ -64,11 +92,11 @@ func TestMapGrowsUpwardsWhateverTheOrderOfTheRuns(t *testing.T) {
 	}
 }
 
-// In greyscale, only its name or its marker identifies a winner.
-func TestNarrowCellsHaveMarkers(t *testing.T) {
+// In greyscale, only its name or its letter identifies a winner.
+func TestNarrowCellsHaveLetters(t *testing.T) {
 	m := New(reports.NewOverview(fake.Map(strings.Repeat("2", 20), strings.Repeat("=", 20)))).Maps()[0]
-	if got := strings.Count(m.SVG(), `class="point"`); got != 21 {
-		t.Errorf("got %d markers, want one in each of 20 cells and in the legend", got)
+	if got := strings.Count(m.SVG(), ">A<"); got != 20 || !strings.Contains(m.SVG(), "A: 2PL") {
+		t.Errorf("got %d letters, want one in each of 20 cells, and its meaning in %q", got, textOf(&m.Chart))
 	}
 }
 
@@ -88,8 +116,8 @@ func TestWinnersOfOneProtocolDifferInColour(t *testing.T) {
 	}
 	m := New(reports.NewOverview(runs)).Maps()[0]
 	colours := map[string]string{}
-	for _, found := range regexp.MustCompile(`<g class="(c\d)"><title>[^:]*: (mpl \d) wins`).FindAllStringSubmatch(m.SVG(), -1) {
-		colours[found[1]] += found[2]
+	for _, cell := range m.Cells {
+		colours[coloursOf(&m, cell.Lines[0])] += cell.Standing.Best()
 	}
 	if got := fmt.Sprint(slices.Sorted(maps.Values(colours))); got != "[mpl 4mpl 4 mpl 8mpl 8]" {
 		t.Errorf("the colours have the winners %s in %s", got, m.SVG())

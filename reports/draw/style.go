@@ -119,6 +119,7 @@ var styles = []style{
 	{class: "shade1", opacity: 0.35},
 	{class: "shade2", opacity: 0.53},
 	{class: "in-cell", size: 11},
+	{class: "map-title", bold: true},
 	{class: "unknown", fill: "none", stroke: "faint", width: 0.4},
 	{class: "d0"},
 	{class: "d1", dash: "7 3"},

@@ -20,7 +20,7 @@ func open(t *testing.T, p *browser.Page, others ...string) {
 	for i, theta := range []float64{0, 0.5, 0.9} {
 		for _, name := range append([]string{"2pl", "to", "occ"}, others...) {
 			r := result(name, "serializable", float64(1000-100*i), map[string]any{"theta": theta})
-			if name == "occ" { // A click on markers that coincide would reach only the innermost.
+			if name == "occ" { // A click on markers that coincide would reach only the topmost.
 				r.Throughput -= 300
 			}
 			r.OverTime = reports.OverTime{StepNS: 1e8, Commits: []uint64{100, 50}, Aborts: []uint64{0, 10}}
@@ -133,6 +133,20 @@ func TestAnswerFitsTheFirstScreen(t *testing.T) {
 	})
 }
 
+func TestMapTakesHalfOfTheWidth(t *testing.T) {
+	browser.Each(t, browser.Look{Width: 1366, Height: 768}, func(t *testing.T, p *browser.Page) {
+		file := filepath.Join(t.TempDir(), "page.html")
+		if err := os.WriteFile(file, []byte(write(t, fake.Map("t==", "tt?", "tt2"))), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		p.Open("file://" + file)
+		var box struct{ Width, Bottom float64 }
+		if p.Eval(`document.querySelector('#answer .switch svg').getBoundingClientRect().toJSON()`, &box); box.Width < 600 || box.Bottom > 768 {
+			t.Errorf("the map is %v px wide, and ends at %v px", box.Width, box.Bottom)
+		}
+	})
+}
+
 func TestMapSwitchesItsMetric(t *testing.T) {
 	browser.Each(t, browser.Look{Width: 390, Height: 800}, func(t *testing.T, p *browser.Page) {
 		file := filepath.Join(t.TempDir(), "page.html")
@@ -143,10 +157,10 @@ func TestMapSwitchesItsMetric(t *testing.T) {
 		const shown = "#answer .switch label:has(:checked) + figure"
 		p.Wait(`document.querySelector('` + shown + `').getBoundingClientRect().bottom < innerHeight && document.documentElement.scrollWidth <= 390`)
 		p.Click(shown + " g[data-hint]")
-		if got := p.Text("#hint"); !strings.Contains(got, "TO wins by 1.5×") || !strings.Contains(got, "2PL: 1,000") {
+		if got := p.Text("#hint"); !strings.Contains(got, "TO wins by 1.50×") || !strings.Contains(got, "2PL: 1,000") {
 			t.Errorf("a cell reads %q", got)
 		}
 		p.Click(".switch label:nth-of-type(3) input")
-		p.Wait(`[...document.querySelectorAll('.switch figure')].filter(f => f.offsetHeight).map(f => f.innerText).join().startsWith('Lowest p99 latency')`)
+		p.Wait(`[...document.querySelectorAll('.switch figure')].filter(f => f.offsetHeight).map(f => f.querySelector('text').textContent).join().startsWith('Lowest p99 latency')`)
 	})
 }

@@ -69,7 +69,7 @@ func maps(all []charts.Map, isAnswer bool) template.HTML {
 			m.Sentence = ""
 		}
 		names = append(names, m.Metric)
-		figures = append(figures, frame.Figure{Caption: m.Title, SVG: template.HTML(svg), Notes: []string{m.Sentence, m.Note}})
+		figures = append(figures, frame.Figure{SVG: template.HTML(svg), Notes: []string{m.Sentence, m.Note}})
 	}
 	return frame.Switch(names, figures)
 }

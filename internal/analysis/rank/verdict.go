@@ -47,6 +47,19 @@ func (s Standing) Tied() []Variant {
 // IsTied reports whether v is one of the contenders that tie for first place.
 func (s Standing) IsTied(v *Variant) bool { return v.among(s.Tied()) }
 
+// Front divides the leaders. If some tie for first place, the others are trailing: further behind, but not significantly.
+func (s Standing) Front() (front, trailing []Variant) {
+	tied := s.Tied()
+	for _, v := range s.Leaders {
+		if tied == nil || v.among(tied) {
+			front = append(front, v)
+		} else {
+			trailing = append(trailing, v)
+		}
+	}
+	return front, trailing
+}
+
 // ShadeLimits returns the margins from which a lead has the second and the third shade of a map. They are differences
 // for a share, and factors for any other metric.
 func (by By) ShadeLimits() [2]Margin {
@@ -56,12 +69,12 @@ func (by By) ShadeLimits() [2]Margin {
 	return [2]Margin{{Factor: 1.3}, {Factor: 2}}
 }
 
-// Unopposed reports whether the winner is the only contender that can be ranked, so that its lead has no size.
-func (s Standing) Unopposed() bool { return s.Best() != "" && !s.Others[0].Ranked() }
+// Unopposed reports whether the leaders are the only contenders that can be ranked, so that their lead has no size.
+func (s Standing) Unopposed() bool { return s.Outcome == Decided && !s.Others[0].Ranked() }
 
 // Shade grades the size of a lead from 0 to 2, and is 0 if it has none. REQUIRES: the outcome is Decided.
 func (s Standing) Shade() (shade int) {
-	const rounding = 0.05 // A factor is shown with one decimal, and its shade must agree with that.
+	const rounding = 0.005 // A factor is shown with two decimals, and its shade must agree with that.
 	m, bounded := s.Margin()
 	for _, limit := range s.Leaders[0].By.ShadeLimits() {
 		if bounded && m.Difference >= limit.Difference && (m.Factor+rounding >= limit.Factor || m.Factor == 0) {

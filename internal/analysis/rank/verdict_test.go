@@ -25,11 +25,22 @@ func TestVerdicts(t *testing.T) {
 	want(t, "not-comparable []", verdict(run("a", 100, livelocked), run("b", 90, livelocked)))
 }
 
+func TestFront(t *testing.T) {
+	front := func(runs ...*result.Result) string {
+		first, trailing := standing(ByThroughput, runs...).Front()
+		return fmt.Sprint(names(first), names(trailing))
+	}
+	want(t, "[a b] []", front(run("a", 100), run("b", 99), run("c", 50)))
+	want(t, "[a b] [c]", front(run("a", 100), run("b", 99), run("c", 90, within(20)), run("d", 50)))
+	want(t, "[a b] []", front(run("a", 100), run("b", 90, within(20)), run("c", 50)))
+	want(t, "[] []", front(run("a", 100), run("b", 99), run("c", 90, within(20))))
+}
+
 func TestShades(t *testing.T) {
 	shade := func(lead float64, options ...option) int {
 		return standing(ByThroughput, run("a", lead), run("b", 100, options...)).Shade()
 	}
-	want(t, "0 1 1 2 0", shade(124), shade(126), shade(194), shade(196), shade(110, livelocked))
+	want(t, "0 1 1 2 0", shade(129.4), shade(129.6), shade(199.4), shade(199.6), shade(110, livelocked))
 }
 
 func TestRegion(t *testing.T) {

@@ -59,6 +59,12 @@ func (t *Table) OneLine(width int) bool {
 	return across(most) <= width
 }
 
+// Fits reports whether Text keeps all columns in one table.
+func (t *Table) Fits(width int) bool {
+	_, fits := t.fit(width)
+	return fits
+}
+
 // fit returns how wide each column is to be, and whether all fit then. Where not, they are as
 // narrow as can be.
 func (t *Table) fit(width int) (widths []int, fits bool) {

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
 )
@@ -16,24 +18,35 @@ var Verdicts = map[rank.Verdict]string{rank.Tied: "tie", rank.TooLittleData: "to
 // VerdictLegend explains the words of LeaderCell.
 const VerdictLegend = "tie: negligible lead · too little data: add seeds or run longer"
 
-// mapMarks has the short forms of Verdicts.
-var mapMarks = map[rank.Verdict]string{rank.Tied: "tie", rank.TooLittleData: "░░░", rank.Incomparable: "–"}
+// MapMarks has what stands in a cell that names nobody.
+var MapMarks = map[rank.Verdict]string{rank.Tied: prose.Unbroken("all tie"), rank.TooLittleData: "░░░", rank.Incomparable: "–"}
 
-// unopposed takes the place of the margin of a winner that has no ranked rival, and UnopposedLegend explains it.
-const (
-	unopposed       = "only"
-	UnopposedLegend = unopposed + ": no rival can be ranked"
-)
+// unopposed takes the place of the margin of a lead without a ranked rival.
+const unopposed = "only"
 
-// MapCell returns the winner of a standing with its margin, or the mark of its verdict.
+// MapCell returns the names of the leaders with their margin over the rest. Without a lead, it names those that tie unless
+// all do, and otherwise has the mark of the verdict.
 func MapCell(s rank.Standing) answer.Cell {
-	if s.Verdict() != rank.Won {
-		return answer.Cell{Text: mapMarks[s.Verdict()]}
+	names := FrontNames(s)
+	margin, _ := s.Margin()
+	switch {
+	case names == "":
+		return answer.Cell{Text: MapMarks[s.Verdict()]}
+	case s.Outcome != rank.Decided:
+		return answer.Cell{Text: names, Interval: Verdicts[rank.Tied]}
+	case s.Unopposed():
+		return answer.Cell{Text: names, Interval: unopposed}
+	default:
+		return answer.Cell{Text: names, Interval: mapMargin(s.Leaders[0].By, margin)}
 	}
-	if s.Unopposed() {
-		return answer.Cell{Text: shortName(s.Leaders[0]), Interval: unopposed}
+}
+
+// mapMargin is like formatMargin, but gives small leads as factors too, so that all cells of a map have the same unit.
+func mapMargin(by rank.By, m rank.Margin) string {
+	if by.Metric().Unit == metric.Share || m.Factor == 0 {
+		return formatMargin(by, m)
 	}
-	return answer.Cell{Text: shortName(s.Leaders[0]), Interval: marginText(rank.Lead{Leaders: s.Leaders, Standings: []rank.Standing{s}})}
+	return prose.Ratio(m.Factor) + "×"
 }
 
 // shortName is RowName without the qualifiers, which a legend or a headline has.
@@ -42,40 +55,77 @@ func shortName(v rank.Variant) string {
 	return RowName(&v)
 }
 
-// Candidates names the variants that tie, or among which there is too little data to choose. It returns "" if no other
-// contender is behind them.
-func Candidates(s rank.Standing) string {
-	candidates, separator := s.Leaders, " or "
-	if tied := s.Tied(); s.Verdict() == rank.Tied && len(tied) < len(s.Contenders()) {
-		candidates, separator = tied, ", "
-	}
-	var names []string
-	for _, v := range candidates {
+// shortNames returns the distinct names in alphabetical order, so that a group has the same text in every cell.
+func shortNames(variants []rank.Variant) (names []string) {
+	for _, v := range variants {
 		names = append(names, shortName(v))
 	}
 	slices.Sort(names)
-	return strings.Join(names, separator)
+	return slices.Compact(names)
 }
 
-// MapLegend explains the marks of MapCell.
+// FrontNames names the leaders or, without a lead, those that tie for first place. It returns "" if no other contender is
+// behind them.
+func FrontNames(s rank.Standing) string {
+	switch tied := s.Tied(); {
+	case s.Verdict() == rank.TooLittleData:
+		return strings.Join(shortNames(s.Leaders), " or ")
+	case s.Outcome != rank.Decided && len(tied) < len(s.Contenders()):
+		return strings.Join(shortNames(tied), ", ")
+	}
+	front, trailing := s.Front()
+	names := shortNames(front)
+	for _, name := range shortNames(trailing) {
+		names = append(names, name+"?")
+	}
+	return strings.Join(names, ", ")
+}
+
+// MapKey explains the words in the cells of a map, and says who competes, since the losers are in no cell.
+func MapKey(c *rank.Conclusion) (items []string) {
+	explain := func(text string, applies func(s rank.Standing) bool) {
+		if slices.ContainsFunc(c.Standings, applies) {
+			items = append(items, text)
+		}
+	}
+	explain("several names: a shared lead", func(s rank.Standing) bool { return len(s.Leaders) > 1 && s.Verdict() == rank.Tied })
+	explain("?: behind, but not significantly", func(s rank.Standing) bool { _, trailing := s.Front(); return trailing != nil })
+	explain("or: too little data to choose", func(s rank.Standing) bool { return len(s.Leaders) > 1 && s.Verdict() != rank.Tied })
+	explain("tie: negligible difference", func(s rank.Standing) bool { return s.Outcome != rank.Decided && s.Verdict() == rank.Tied })
+	explain(unopposed+": no rival can be ranked", rank.Standing.Unopposed)
+	explain(MapMarks[rank.Incomparable]+" "+Verdicts[rank.Incomparable], func(s rank.Standing) bool { return s.Verdict() == rank.Incomparable })
+
+	var contenders []rank.Variant
+	for _, s := range c.Standings {
+		contenders = append(contenders, s.Contenders()...)
+	}
+	const maxNamed = 8
+	names := shortNames(contenders)
+	if len(names) > maxNamed {
+		names = []string{units.Plural(len(names), "contender")}
+	}
+	return append(items, "compared: "+strings.Join(names, ", "))
+}
+
+// MarginLegend explains the numbers of MapCell.
+const MarginLegend = "lead over the rest"
+
+// MapLegend is the legend of a map in the terminal.
 func MapLegend(c *rank.Conclusion) string {
-	items := []string{"tie: negligible lead", mapMarks[rank.TooLittleData] + " " + Verdicts[rank.TooLittleData]}
-	if len(c.SoleLeads()) > 0 {
-		items = slices.Insert(items, 0, "name: the winner and its lead")
+	var items []string
+	if c.Leads != nil {
+		items = append(items, "number: "+MarginLegend)
 	}
-	if slices.ContainsFunc(c.Standings, rank.Standing.Unopposed) {
-		items = append(items, UnopposedLegend)
+	if slices.ContainsFunc(c.Standings, func(s rank.Standing) bool { return MapCell(s).Text == MapMarks[rank.TooLittleData] }) {
+		items = append(items, MapMarks[rank.TooLittleData]+" "+Verdicts[rank.TooLittleData])
 	}
-	if len(c.Having(rank.Uncontested, rank.Unranked, rank.Unlike)) > 0 {
-		items = append(items, mapMarks[rank.Incomparable]+" "+Verdicts[rank.Incomparable])
-	}
-	return prose.DotList(items)
+	return prose.DotList(append(items, MapKey(c)...))
 }
 
-// ShadeLegend says from which margins a map has its darker shades.
-func ShadeLegend(by rank.By) string {
+// ShadeLabels says which margins each shade of a map stands for.
+func ShadeLabels(by rank.By) []string {
 	limits := by.ShadeLimits()
-	return "darker: lead from " + formatMargin(by, limits[0]) + ", " + formatMargin(by, limits[1])
+	return []string{"< " + formatMargin(by, limits[0]), "≥ " + formatMargin(by, limits[0]), "≥ " + formatMargin(by, limits[1])}
 }
 
 // CellLines returns all that a cell of a map stands for: its settings, its verdict, and the value of each variant.
@@ -83,11 +133,13 @@ func CellLines(c *rank.Comparison, s rank.Standing) []string {
 	verdict := Verdicts[s.Verdict()]
 	switch mark := MapCell(s); {
 	case s.Unopposed():
-		verdict = "only " + mark.Text + " can be ranked"
+		verdict = "only " + prose.JoinAnd(shortNames(s.Leaders)) + " can be ranked"
 	case s.Verdict() == rank.Won:
 		verdict = mark.Text + " wins" + prefixed(" by ", mark.Interval)
-	case Candidates(s) != "":
-		verdict += " (" + Candidates(s) + ")"
+	case s.Outcome == rank.Decided && s.Verdict() == rank.Tied:
+		verdict = mark.Text + " share a lead" + prefixed(" of ", mark.Interval)
+	case FrontNames(s) != "":
+		verdict += " (" + mark.Text + ")"
 	}
 	lines := []string{shortTitle(c, s.Configuration) + ": " + verdict}
 	for _, v := range s.InRankOrder() {

@@ -118,16 +118,21 @@ func Maps(v *rank.View) (all []Grid) {
 
 func hasMap(c *rank.Comparison) bool { return len(c.Swept) > 1 && !c.JudgedByFaults() && hasRivals(c) }
 
-// table returns the marks of the map as text or, if there are no rivals, the values.
+// table returns the cells of the map as text, with the lowest row last as in the picture, or else the values if there are
+// no rivals.
 func (g Grid) table() answer.Table {
 	t := answer.Table{Title: g.Title, Names: len(g.Down), Note: g.Omitted}
 	for _, a := range g.Down {
 		t.Heads = append(t.Heads, a.Name())
 	}
-	t.Heads[t.Names-1] += ` \ ` + g.Across.Name()
+	t.Heads[t.Names-1] = prose.Unbroken(t.Heads[t.Names-1] + ` \ ` + g.Across.Name())
 	t.Heads = append(t.Heads, g.Across.Labels...)
 	rivals := hasRivals(g.Comparison)
-	for i, standings := range g.Cells {
+	rows := slices.All(g.Cells)
+	if rivals {
+		rows = slices.Backward(g.Cells)
+	}
+	for i, standings := range rows {
 		var cells []answer.Cell
 		for _, a := range g.Down {
 			cells = append(cells, answer.Cell{Text: a.Labels[i]})
@@ -137,7 +142,8 @@ func (g Grid) table() answer.Table {
 			case s == nil:
 				cells = append(cells, answer.Cell{})
 			case rivals:
-				cells = append(cells, ranktext.MapCell(*s))
+				cell := ranktext.MapCell(*s)
+				cells = append(cells, answer.Cell{Text: strings.TrimSpace(cell.Text + " " + cell.Interval)}) // It may break there.
 			default:
 				cells = append(cells, ranktext.LeaderCell(*s, false))
 			}
@@ -152,14 +158,25 @@ const wholeMapRows = 12
 
 // grid returns the table of a grid, with as many columns as fit.
 func (w *bodyWriter) grid(room int) string {
-	c, legend, minRows := w.Conclusion(), "", 2
+	const frameLines = 5 // the title, the heads and the note
+	c, rows := w.Conclusion(), max(2, room-frameLines)
 	if hasRivals(w.Comparison) { // A map is the answer, so remarks must not take its room.
-		legend, minRows = w.Wrap(ranktext.MapLegend(c)), wholeMapRows
+		rows = max(wholeMapRows, rows-strings.Count(w.Wrap(ranktext.MapLegend(c)), "\n"))
 	}
-	rows := max(minRows, room-5-strings.Count(legend, "\n"))
 	for n := min(len(w.Along(len(w.Swept)-1)), w.Width/minColumnWidth); ; n-- {
-		if t := newGrid(c, rows, n).table(); n <= 2 || t.Plain().OneLine(w.Width) {
-			return w.Wrap(t.Title) + t.Plain().Text(w.Width) + legend + seeDetails(w.Printer, t.Note)
+		if text, fits := newGrid(c, rows, n).text(w.Printer); fits || n <= 2 {
+			return text
 		}
 	}
+}
+
+// text returns the grid for a terminal, and whether its columns fit. The cells of a map take several lines if they must.
+func (g Grid) text(p prose.Printer) (text string, fits bool) {
+	t, legend := g.table().Plain(), ""
+	fits = t.OneLine(p.Width)
+	if hasRivals(g.Comparison) {
+		t.Prose = len(g.Across.Labels)
+		legend, fits = p.Wrap(ranktext.MapLegend(g.Conclusion)), t.Fits(p.Width)
+	}
+	return p.Wrap(g.Title) + t.Text(p.Width) + legend + seeDetails(p, g.Omitted), fits
 }

@@ -42,7 +42,7 @@ func TestWhichSweepsHaveMaps(t *testing.T) {
 	alone := slices.DeleteFunc(fake.Map("ttt", "ttt", "ttt"), func(r *result.Result) bool { return r.Protocol() == "to" })
 	var loads []*result.Result
 	for _, protocol := range []string{"2pl", "to"} {
-		loads = slices.Concat(loads, curve(protocol, `"ops":1,"clients":%d`, 1, 2), curve(protocol, `"ops":2,"clients":%d`, 1, 2))
+		loads = slices.Concat(loads, curve(protocol, `"ops":1,"clients":%d`, 1, 2, 1), curve(protocol, `"ops":2,"clients":%d`, 1, 2, 1))
 	}
 	for name, c := range map[string]struct { // order: independent cases
 		results []*result.Result
@@ -64,9 +64,21 @@ func TestTerminalHasTheMarksOfTheMap(t *testing.T) {
 	runs := fake.Map("=?t", "2t=")
 	runs[len(runs)-1].Verdict = result.VerdictIsolation
 	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-	const want = "0.3 tie ░░░ TO 1.5× 0.6 2PL 1.5× TO 1.5× – name: the winner and its lead · tie: negligible lead · ░░░ too little data · – not comparable"
+	const want = "0.6 2PL 1.50× TO 1.50× – 0.3 all tie ░░░ TO 1.50× " + // The rows are in the order of the picture.
+		"number: lead over the rest · ░░░ too little data · tie: negligible difference · – not comparable · compared: 2PL, TO"
 	if text := w.grid(20); !strings.HasSuffix(strings.Join(strings.Fields(text), " "), want) {
 		t.Errorf("want %q in:\n%s", want, text)
+	}
+}
+
+func TestTerminalNamesSharedLeadsInEveryColumn(t *testing.T) {
+	for columns, want := range map[int]string{3: "2PL, TO 2.00× 2PL, TO 2.00×", 7: "2PL, TO 2PL, TO"} { // order: independent cases
+		runs := fake.WithLoser(fake.Map(strings.Repeat("=", columns), strings.Repeat("t", columns)), "occ", 500)
+		w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
+		text := strings.Join(strings.Fields(w.grid(20)), " ")
+		if !strings.Contains(text, want) || strings.Count(text, "2.00×") != columns {
+			t.Errorf("want %q and %d margins in:\n%s", want, columns, w.grid(20))
+		}
 	}
 }
 
@@ -117,7 +129,7 @@ func TestBestValuesAgreeWithTheMap(t *testing.T) {
 	var runs []*result.Result
 	for _, protocol := range []string{"2pl", "to"} {
 		for ops := range 4 {
-			runs = append(runs, curve(protocol, fmt.Sprintf(`"ops":%d,"clients":%%d`, 1+ops), 100, 200, 400, 1000)...)
+			runs = append(runs, curve(protocol, fmt.Sprintf(`"ops":%d,"clients":%%d`, 1+ops), 100, 200, 400, 1000, 500)...)
 		}
 	}
 	for lead, wins := range map[float64]bool{1021: false, 1100: true} { // order: independent cases
@@ -138,7 +150,7 @@ func TestWinnerWithoutARankedRivalHasNoMarginAndNoTradeOff(t *testing.T) {
 		t.Error(got)
 	}
 	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-	if text := strings.Join(strings.Fields(w.grid(20)), " "); !strings.Contains(text, "0.3 TO only tie") || !strings.Contains(text, "only: no rival") {
+	if text := strings.Join(strings.Fields(w.grid(20)), " "); !strings.Contains(text, "0.3 TO only all tie") || !strings.Contains(text, "only: no rival") {
 		t.Error(text)
 	}
 }
@@ -146,7 +158,7 @@ func TestWinnerWithoutARankedRivalHasNoMarginAndNoTradeOff(t *testing.T) {
 func TestTerminalHasAllOfAMapOfTenRows(t *testing.T) {
 	runs := fake.Map(slices.Repeat([]string{"t="}, 10)...)
 	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-	if text := w.grid(8); strings.Count(text, "TO") != 10 {
+	if text := w.grid(8); strings.Count(text, "TO 1") != 10 {
 		t.Error(text)
 	}
 }

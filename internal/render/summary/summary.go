@@ -79,8 +79,12 @@ func (s *screen) ownSettings() string {
 // atBestValues returns the ranked metric of a choice, with a column or a cell for each set of conditions.
 func (s *screen) atBestValues() string {
 	t := newPageTable(s, &rank.View{Comparison: s.Comparison})
+	if t.isGrid() {
+		text, _ := newGrid(t.Conclusion(), pageRows, pageColumns).text(s.Printer)
+		return text
+	}
 	t.others = nil
-	table := t.condensed()
+	table := t.along()
 	return s.Wrap(table.Title) + table.Plain().Text(s.Width) + seeDetails(s.Printer, table.Note)
 }
 

@@ -30,3 +30,13 @@ func Map(rows ...string) (all []*result.Result) {
 	}
 	return all
 }
+
+// WithLoser returns the runs of Map, and a run of another protocol with the given throughput in each cell.
+func WithLoser(runs []*result.Result, protocol string, throughput float64) []*result.Result {
+	for i := range len(runs) / 2 {
+		r := runs[2*i]
+		at := fmt.Sprintf(`"distribution":"zipfian","theta":%s,"ops":%s`, r.Setting("theta"), r.Setting("ops"))
+		runs = append(runs, WithMetrics(protocol, at, 1, [4]float64{throughput, 0.1, 1e7, 0}, 0.01))
+	}
+	return runs
+}

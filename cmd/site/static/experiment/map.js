@@ -24,7 +24,7 @@ export function winnerMap(maps, {metric, page, point}, {onMetric, onCell, saveMe
 		picture: h('section', {class: 'map'},
 			h('div', {class: 'segments', role: 'group', 'aria-label': 'Metric of the map'},
 				maps.map((map, i) => h('button', {type: 'button', 'aria-pressed': i === metric, onclick: () => onMetric(i)}, map.metric))),
-			h('header', {}, h('h2', {}, chart.title), saveMenu),
+			h('header', {}, h('h2', {class: 'visually-hidden'}, chart.title), saveMenu),
 			h('div', {class: 'cells', role: 'radiogroup', 'aria-label': 'Cell'}, h('div', {innerHTML: chart.svg}), cells.map(button)),
 			chart.unit && h('p', {class: 'note'}, chart.unit),
 		),
