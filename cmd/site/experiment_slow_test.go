@@ -315,6 +315,13 @@ func TestExperimentMap(t *testing.T) {
 		t.Errorf("the figure is %s", svg)
 	}
 
+	t.Log("The link keeps the tab, and does not count as a change of the settings.")
+	p.Wait("location.hash.includes('metric=')")
+	var link string
+	p.Eval("location.hash.slice(1)", &link)
+	reopened := native.open(t, link)
+	reopened.Wait(experimentDone + " && " + shows(".map h2", "Lowest p99 latency") + " && !document.querySelector('.notice')")
+
 	t.Log("On a phone, no two values of a table touch.")
 	p.Resize(390, 800)
 	p.Wait(`document.documentElement.scrollWidth <= 390 && [...document.querySelectorAll('.answer td.number')].every(td => {

@@ -1,16 +1,19 @@
 package webexperiment
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
+	"interleave/reports"
 	"interleave/reports/charts"
 )
 
 // winnerMap shows who wins where in one metric. It covers all pages.
 type winnerMap struct {
 	Metric   string    `json:"metric"`
+	Name     string    `json:"name"` // of the metric, for a link
 	Sentence string    `json:"sentence"`
 	Chart    chart     `json:"chart"`
 	Cells    []mapCell `json:"cells"`
@@ -29,10 +32,24 @@ type mapCell struct {
 	Timelines string `json:"timelines,omitempty"` // a link of Watch
 }
 
+// selectMap shows the map of the metric that a link names, if it names one, or else says that there is no such map.
+func (v *view) selectMap(name string, results []*reports.Result) {
+	if name == "" {
+		return
+	}
+	by, err := rank.Parse(name, results)
+	at := slices.IndexFunc(v.Maps, func(m winnerMap) bool { return m.Name == by.For(results).Metric().String() })
+	if err == nil && at >= 0 {
+		v.MapFocus = at
+		return
+	}
+	v.Answer.Caveats = append(v.Answer.Caveats, fmt.Sprintf("The link's metric %.40q has no effect here, because it has no map.", name))
+}
+
 // newMap converts a map whose configurations are on the pages of the panels.
 func newMap(m *charts.Map, panels []panel, timelines *timelineLinks) winnerMap {
 	svg, height := m.Screen()
-	out := winnerMap{Metric: m.Metric, Sentence: m.Sentence, Chart: chart{Title: m.Title, Unit: m.Note, SVG: svg, Files: []chartFile{{Name: m.FileName()}}}}
+	out := winnerMap{Metric: m.Metric, Name: m.Name, Sentence: m.Sentence, Chart: chart{Title: m.Title, Unit: m.Note, SVG: svg, Files: []chartFile{{Name: m.FileName()}}}}
 	for _, c := range m.Cells {
 		cell := mapCell{Left: c.X / m.Width(), Top: c.Y / height, Width: c.Width / m.Width(), Height: c.Height / height, Lines: c.Lines}
 		shows := func(conf *rank.Configuration) bool {

@@ -38,3 +38,23 @@ func TestAutoSeedsAddBatches(t *testing.T) {
 		t.Errorf("want 12 runs at first, and then more: %d, %s", len(first.Jobs), last.Link)
 	}
 }
+
+func TestMetricOfALinkSelectsItsMap(t *testing.T) {
+	results := fake.Map("t=2", "2t=")
+	maps := charts.New(reports.NewOverview(results)).Maps()
+	for name, want := range map[string]int{"": 0, "p99": 2, maps[1].Name: 1, maps[3].Name: 3, "p50": -1, "nonsense": -1} { // order: independent cases
+		v := comparisonView(results, nil, &timelineLinks{listed: true}, maps...)
+		v.selectMap(name, results)
+		if noted := strings.Contains(strings.Join(v.Answer.Caveats, " "), "no effect"); v.MapFocus != max(want, 0) || noted != (want < 0) {
+			t.Errorf("%q selects map %d, with the caveats %q", name, v.MapFocus, v.Answer.Caveats)
+		}
+	}
+	e, err := newExperiment("command=run&metric=p99&protocol=2pl,to")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer e.stop()
+	if s := e.step(&view{}); !strings.Contains(s.Link, "metric=p99") || !strings.Contains(s.Command, "--metric p99") {
+		t.Errorf("got the link %s and the command %s", s.Link, s.Command)
+	}
+}

@@ -24,7 +24,7 @@ import (
 )
 
 // planSweep plans the experiment of simulate run.
-func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
+func planSweep(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	s.MaxRuns = weblink.MaxRuns
 	runs, err := s.Expand()
 	if err != nil {
@@ -59,7 +59,9 @@ func planSweep(s *spec.Spec, _ weblink.Experiment) (*plan, error) {
 		if err != nil {
 			return nil, err
 		}
-		return sweepOutcome(s, store.NameRows(s, results), timelines), nil
+		o := sweepOutcome(s, store.NameRows(s, results), timelines)
+		o.selectMap(e.Value("metric"), results)
+		return o, nil
 	}}
 	if s.HasAutoSeeds() || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		p.maxRuns = 0

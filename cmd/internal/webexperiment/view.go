@@ -19,6 +19,7 @@ type view struct {
 	Answer   answer.Answer     `json:"answer"`
 	Series   map[string]series `json:"series,omitempty"` // by the key that a row of a table has
 	Maps     []winnerMap       `json:"maps"`             // one for each main metric, if rivals ran under several swept settings
+	MapFocus int               `json:"map_focus"`        // the map to show first
 	Pages    []page            `json:"pages"`            // at least one; the user sees one at a time
 	Focus    int               `json:"focus"`            // the page to show first
 	Failures []block           `json:"failures"`

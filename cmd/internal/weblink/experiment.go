@@ -13,7 +13,7 @@ const (
 
 // Flags lists, for each subcommand, the flags other than settings that a link may have.
 var Flags = map[string][]string{
-	"run":         nil,
+	"run":         {"metric"},
 	"tune":        {"vary", "budget", "maximize", "minimize", "subject-to"},
 	"sensitivity": {"vary", "metric"},
 }

@@ -15,7 +15,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// applyLinkFlags gives c the flags of a link to tune or sensitivity, such as budget, unless the command line has them.
+// applyLinkFlags gives c the flags of a link, such as budget or metric, unless the command line has them.
 // If the link is for another command than c, it returns a note that says so.
 func applyLinkFlags(c *cobra.Command, address string) (notes []string, err error) {
 	fields, err := weblink.Parse(address)
@@ -23,7 +23,7 @@ func applyLinkFlags(c *cobra.Command, address string) (notes []string, err error
 		return nil, err
 	}
 	e, err := weblink.ExperimentOf(fields)
-	if err != nil || e.Command == "run" {
+	if err != nil || e.Command == "run" && c.Name() != "run" {
 		return nil, err
 	}
 	if e.Command != c.Name() {

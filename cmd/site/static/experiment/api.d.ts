@@ -238,6 +238,7 @@ export interface View {
 	answer: Answer
 	series?: Record<string, Series>
 	maps: Array<WinnerMap>
+	map_focus: number
 	pages: Array<Page>
 	focus: number
 	failures: Array<Block>
@@ -249,6 +250,7 @@ export interface View {
 
 export interface WinnerMap {
 	metric: string
+	name: string
 	sentence: string
 	chart: Chart
 	cells: Array<MapCell>

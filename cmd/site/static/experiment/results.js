@@ -22,10 +22,19 @@ export class Results {
 	/** @type {number | undefined} */
 	#pageIndex
 	#cursor
-	#metric = 0 // of the map
+	#onMetric
+	/** @type {number | undefined} */
+	#mapIndex
 
-	/** @param {{onChange: () => void, onDownload: (file: string) => void, onVictim: import('./series.js').OnVictim}} handlers */
-	constructor({onChange, onDownload, onVictim}) {
+	/**
+	 * @param {object} handlers
+	 * @param {() => void} handlers.onChange
+	 * @param {(file: string) => void} handlers.onDownload
+	 * @param {import('./series.js').OnVictim} handlers.onVictim
+	 * @param {(name: string) => void} handlers.onMetric receives the metric of the chosen map, or "" for the first
+	 */
+	constructor({onChange, onDownload, onVictim, onMetric}) {
+		this.#onMetric = onMetric
 		this.#onChange = onChange
 		this.#onDownload = onDownload
 		this.#onVictim = onVictim
@@ -35,7 +44,7 @@ export class Results {
 	/** Prepares for another experiment. */
 	reset() {
 		this.#pageIndex = undefined
-		this.#metric = 0
+		this.#mapIndex = undefined
 		this.#cursor = new Cursor(this.#onChange)
 	}
 
@@ -79,11 +88,11 @@ export class Results {
 	 * @param {View} view
 	 * @param {Page} page
 	 */
-	#map({maps, pages}, page) {
-		const metric = Math.min(this.#metric, maps.length - 1)
+	#map({maps, map_focus, pages}, page) {
+		const metric = Math.min(this.#mapIndex ?? map_focus, maps.length - 1)
 		const onMetric = (/** @type {number} */ index) => {
-			this.#metric = index
-			this.#onChange()
+			this.#mapIndex = index
+			this.#onMetric(index > 0 ? maps[index].name : '')
 		}
 		const onCell = (/** @type {MapCell} */ cell) => {
 			this.#pageIndex = cell.page

@@ -31,13 +31,24 @@ export const createView = (root, start, router) => new ExperimentView(root, star
  */
 const settingsOf = link => String(link.without('view', 'chart', 'digest', 'version'))
 
+/**
+ * Returns the part of a link that the form holds. The metric of a sweep only selects a map.
+ * @param {Link} link
+ */
+const formOf = link => link.get('command') === 'run' ? link.without('metric') : link
+
 class ExperimentView {
 	#root
 	#start
 	#router
 	#runner = new ExperimentRunner()
 	#form = new Form({settings, onChange: () => this.#edit(), onRun: () => this.#submit()})
-	#results = new Results({onChange: () => this.#draw(), onDownload: file => this.#download(file), onVictim: victim => this.#worst.open(victim)})
+	#results = new Results({
+		onChange: () => this.#draw(),
+		onDownload: file => this.#download(file),
+		onVictim: victim => this.#worst.open(victim),
+		onMetric: name => this.#recordMetric(name),
+	})
 	#worst = new WorstRequestDialog(() => this.#draw())
 	#history = new History(() => this.#draw())
 	/** @type {Task<Step>} */
@@ -90,7 +101,7 @@ class ExperimentView {
 		const isBare = settingsOf(link.without('command')) === '' && ['', 'run'].includes(link.get('command'))
 		const isDefault = isBare || String(link) === String(new Link(this.#start.link))
 		const opened = isDefault ? new Link(this.#start.link) : link.without('view', 'chart').with('command', link.get('command') || 'run')
-		this.#form.open(opened)
+		this.#form.open(formOf(opened))
 		this.#addressIsDraft = false
 		this.#run(opened, isDefault ? this.#start.first : null)
 	}
@@ -156,11 +167,18 @@ class ExperimentView {
 		this.#draw()
 	}
 
+	/** @param {string} name */
+	#recordMetric(name) {
+		this.#link = this.#link.with('metric', name)
+		if (!this.#addressIsDraft) this.#router.replace(this.#link)
+		this.#draw()
+	}
+
 	/** @param {string} file */
 	#download(file) {
 		this.#export.run(async ({signal, onProgress}) => {
 			onProgress({phase: 'run', fraction: 0})
-			const content = await this.#runner.file(String(this.#link), file, {signal, onProgress})
+			const content = await this.#runner.file(String(formOf(this.#link)), file, {signal, onProgress})
 			if (!signal.aborted) download(file, content)
 		})
 	}
