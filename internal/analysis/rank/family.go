@@ -31,7 +31,17 @@ func (c *Comparison) setFamily(f *family) {
 }
 
 // beats is Variant.Beats for two variants of the configuration. In a family, the lead must also survive the correction.
-func (conf *Configuration) beats(v, o *Variant) bool {
+func (conf *Configuration) beats(v, o *Variant) bool { return conf.beatsAsOneOf(1, v, o) }
+
+// separates reports whether the first of some rivals is ahead of any other, after a correction over all their pairs. A
+// shared lead needs this, because it arises whenever one of many rivals falls behind.
+func (conf *Configuration) separates(rivals []Variant) bool {
+	pairs := len(rivals) * (len(rivals) - 1) / 2
+	return slices.ContainsFunc(rivals[1:], func(o Variant) bool { return conf.beatsAsOneOf(pairs, &rivals[0], &o) })
+}
+
+// beatsAsOneOf is beats for one of several pairs that share the configuration's error rate in its family.
+func (conf *Configuration) beatsAsOneOf(pairs int, v, o *Variant) bool {
 	f := conf.family
 	if !v.Beats(o) {
 		return false
@@ -40,7 +50,7 @@ func (conf *Configuration) beats(v, o *Variant) bool {
 		return true
 	}
 	const sides, tests = 2, 2
-	return slices.Min(v.pValues(o, f.variance)) <= Alpha/sides/tests/float64(f.cells)*v.errorShare(o)
+	return float64(pairs)*slices.Min(v.pValues(o, f.variance)) <= Alpha/sides/tests/float64(f.cells)*v.errorShare(o)
 }
 
 // variance estimates that of v's mean from its runs' own intervals, as corrected by the dispersion.

@@ -46,6 +46,9 @@ func (conf *Configuration) Standing() Standing {
 		if leaders > 0 && rivals[0].FlatteredBy() != 0 {
 			s.Outcome, leaders = Untested, 0
 		}
+		if leaders > 1 && !conf.separates(rivals) {
+			s.Outcome, leaders = Undecided, 0
+		}
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
 	}
 	return s
