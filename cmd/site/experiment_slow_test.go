@@ -146,9 +146,9 @@ func TestExperimentAssignment(t *testing.T) {
 
 func TestExperimentFirstScreen(t *testing.T) {
 	t.Parallel()
-	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=uniform&mpl=1,2,8&seed=1..3&replication=none&requests=500")
+	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=uniform&mpl=1,2,8,24&seed=1..3&replication=none&requests=500")
 	p.Resize(1366, 768)
-	p.Wait(experimentDone + " && " + tableHasSeries(3) + " && " + shows(".answer th", "best") + " && " + shows(".facts", "simulated"))
+	p.Wait(experimentDone + " && " + tableHasSeries(3) + " && " + shows(".answer th", "optimal") + " && " + shows(".facts", "simulated"))
 	type box struct{ Left, Right, Top, Bottom float64 }
 	boxes := func(selector string) (all []box) {
 		p.Eval("[...document.querySelectorAll("+quote(selector)+")].map(e => e.getBoundingClientRect().toJSON())", &all)
@@ -162,9 +162,9 @@ func TestExperimentFirstScreen(t *testing.T) {
 	}
 	// With one transaction at a time, the protocols have the same throughput.
 	markers := boxes(".results .chart:first-child svg[x] path")[:3]
-	for i, m := range markers[1:] {
-		if inner := markers[i]; inner.Left-m.Left < 0.5 || math.Abs(inner.Left+inner.Right-m.Left-m.Right) > 0.5 {
-			t.Errorf("want each marker around the previous one, got %+v", markers)
+	for _, m := range markers {
+		if m.Right-m.Left > 10 || math.Abs(markers[0].Left+markers[0].Right-m.Left-m.Right) > 0.5 {
+			t.Errorf("want small markers in one place, got %+v", markers)
 		}
 	}
 	audit(t, p)
@@ -296,6 +296,15 @@ func TestOverloadPreset(t *testing.T) {
 	p.Click(".presets button:last-child")
 	p.Wait(experimentDone + " && " + shows(".experiment main", "collapses") + " && " + shows(".results", "Backlog"))
 	audit(t, p)
+}
+
+func TestOptimumAtAnEdgeFitsAPhone(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&backoff=1ms,8ms&"+tinyRuns)
+	p.Resize(390, 800)
+	p.Wait(experimentDone + " && " + shows(".answer .values", "(edge)") + " && " + shows(".answer .note", "does not bracket"))
+	p.Wait(`[...document.querySelectorAll('.answer tbody tr')].every(({cells: [, optimum, , throughput]}) =>
+		optimum.querySelector('small').offsetHeight < 20 && throughput.getBoundingClientRect().right < 390)`)
 }
 
 func TestExperimentMap(t *testing.T) {

@@ -171,6 +171,12 @@ func TestSingleQuotesFromCmd(t *testing.T) {
 	}
 }
 
+func TestMetricOfALinkRanksTheRuns(t *testing.T) {
+	link := strings.TrimSpace(succeed(t, pastedRun+"--print-link")) + "&metric=p99"
+	wantOutput(t, "run --link "+link, exitOK, "Ranked by p99 latency", "results match the link")
+	wantOutput(t, "run --metric mean --link "+link, exitOK, "Ranked by mean latency")
+}
+
 func TestLinkInAFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	link := succeed(t, pastedRun+"--print-link")
