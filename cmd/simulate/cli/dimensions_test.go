@@ -139,7 +139,7 @@ func TestWidthAndScaleAreStoredWithTheSweep(t *testing.T) {
 func TestLayoutFlags(t *testing.T) {
 	const sweep = "protocol: [2pl, to]\ndistribution: uniform\nclients: [2, 4, 8]\npipeline: [false, true]\nseed: 1..2"
 	for _, c := range []struct{ flags, names, texts, summary string }{
-		{"--x pipeline", "throughput-best throughput-clients-2 throughput-clients-4 throughput-clients-8", "false|true|Pipeline", "by pipeline clients 2 protocol false true"},
+		{"--x pipeline", "throughput-clients-2 throughput-clients-4 throughput-clients-8", "false|true|Pipeline", "by pipeline clients 2 protocol false true"},
 		{"--panels pipeline", "throughput", "(b) Pipeline = true", ""},
 		{"--panels protocol --pipeline=true", "throughput", "(b) TO", ""},
 		{"--panels metric --charts aborts --pipeline=true", "metrics", "Abort rate", ""},
@@ -209,7 +209,7 @@ func TestSummaryOfSeveralDimensionsHasValues(t *testing.T) {
 		t.Errorf("want all 18 throughputs in\n%s", out)
 	}
 	out, _, _ = command(linear, "", strings.Fields("run --protocol 2pl,to,occ --ops 1..5 --mpl 0,2,4,8 --distribution uniform")...)
-	if !regexp.MustCompile(`8 +unlimited\n`).MatchString(out) || strings.Count(out, "  tie") != 20 || !strings.Contains(out, "2,400") {
+	if !regexp.MustCompile(`8 +unlimited\n`).MatchString(out) || strings.Count(out, "  all tie") != 20 || !strings.Contains(out, "2,400") {
 		t.Errorf("want the best values, and a grid with a mark in each cell and unlimited last:\n%s", out)
 	}
 }
