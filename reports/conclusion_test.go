@@ -104,7 +104,10 @@ func marksIn(summary string) map[cell]string {
 		case len(heads) == len(columns):
 			for i, text := range columns[1:] {
 				row, column := number(columns[0]), number(heads[1+i])
-				leader, _, _ := strings.Cut(strings.ToLower(text), " ")
+				leader, rest, _ := strings.Cut(strings.ToLower(text), " ")
+				if strings.HasPrefix(rest, "or ") { // The cell names candidates, and no winner.
+					continue
+				}
 				switch isName := slices.Contains([]string{"2pl", "to", "occ", "mvto", "si", "rc"}, leader); {
 				case isName && heads[0] == `ops \ keys`:
 					marks[cell{row, column}] = leader
