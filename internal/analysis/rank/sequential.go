@@ -79,7 +79,7 @@ func (s Standing) Open() []Variant {
 		inZone, _ := top.indifferent(&v)
 		return v.Name != top.Name && (!v.Ranked() || s.beats(&top, &v) || inZone && !top.Differs(&v))
 	})
-	needsLonger := func(v Variant) bool { return len(v.Runs) > 1 && !v.Value.Known() || v.TooShort() || v.LowerBound() }
+	needsLonger := func(v Variant) bool { return v.Unsteady() || v.TooShort() || v.LowerBound() }
 	if len(open) < 2 || top.FlatteredBy() != 0 || slices.ContainsFunc(open, needsLonger) {
 		return nil
 	}
