@@ -293,7 +293,7 @@ func TestOverloadPreset(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl&distribution=uniform&replication=none&requests=50")
 	p.Wait(experimentDone)
-	p.Click(".presets button:last-child")
+	p.Click(".presets button:nth-child(3)")
 	p.Wait(experimentDone + " && " + shows(".experiment main", "collapses") + " && " + shows(".results", "Backlog"))
 	audit(t, p)
 }

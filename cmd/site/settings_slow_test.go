@@ -73,9 +73,9 @@ func TestVaryTwoSettings(t *testing.T) {
 
 	t.Log("The preset of the map fills both controls.")
 	p.Click(".presets button:nth-child(2)")
-	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "of 144"))
+	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "finished"))
 	p.Click("#form-run")
-	p.Wait(shows("#form-run", "Run 144 simulations"))
+	p.Wait(shows("#form-run", "Run at least 144 simulations"))
 }
 
 func TestSettings(t *testing.T) {

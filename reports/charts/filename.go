@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -26,10 +25,16 @@ func (c *Chart) FileName() string {
 func countDuplicates(all []Chart) {
 	seen := map[string]int{}
 	for i := range all {
-		key := norm.NFD.String(cases.Fold().String(strings.ToUpper(all[i].baseName())))
+		key := folded(all[i].baseName())
 		all[i].duplicates = seen[key]
 		seen[key]++
 	}
+}
+
+// folded returns a text that is equal for the names that a file system may treat as one. The decomposition covers ligatures, so
+// only ß needs the full case folding of Unicode, whose tables would enlarge the web UI's download.
+func folded(name string) string {
+	return strings.ReplaceAll(strings.ToLower(strings.ToUpper(norm.NFKD.String(name))), "ß", "ss")
 }
 
 // baseName joins the words of Kind, Of and Under with hyphens. Kind and Of may name a transaction class, so they

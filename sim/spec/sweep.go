@@ -296,7 +296,8 @@ func (w *sweep) minRuns() int {
 			continue
 		}
 		_ = f.set(&first, values[0]) // the parser has validated it
-		if !slices.Contains(w.together, f.Name) && !(slices.Contains(fixable, f.Name) && w.given.hasSystem()) {
+		skipsSome := w.given[f.Name].all // the protocols that are incompatible
+		if !skipsSome && !slices.Contains(w.together, f.Name) && !(slices.Contains(fixable, f.Name) && w.given.hasSystem()) {
 			n = min(n*int64(len(values)), maxRuns+1)
 		}
 	}

@@ -82,6 +82,8 @@ func action(address string, link live.Link, runs []spec.Run) (string, error) {
 	switch {
 	case e.Command == "run" && slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }):
 		return "Find the peaks", nil
+	case e.Command == "run" && slices.Contains(link.Settings, live.Setting{Name: "seed", Value: "auto"}):
+		return "Run at least " + simulations(len(runs)), nil
 	case e.Command == "run":
 		return "Run " + simulations(len(runs)), nil
 	default:
