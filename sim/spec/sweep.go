@@ -295,7 +295,7 @@ func (w *sweep) minRuns() int {
 		if len(values) == 0 || len(f.requires) > 0 || !alwaysUsed {
 			continue
 		}
-		_ = f.set(&first, values[0]) // the parser has validated it
+		_ = f.set(&first, values[0])     // the parser has validated it
 		skipsSome := w.given[f.Name].all // the protocols that are incompatible
 		if !skipsSome && !slices.Contains(w.together, f.Name) && !(slices.Contains(fixable, f.Name) && w.given.hasSystem()) {
 			n = min(n*int64(len(values)), maxRuns+1)

@@ -46,7 +46,8 @@ func TestAdviceMakesSettingsEqual(t *testing.T) {
 				t.Errorf("%s: %s leaves %d of the rows %v", leader.Name, found[0].Advice, len(equal), names)
 			}
 			for _, s := range equal {
-				if left := caveat.OfLead(s, equal, equal); left != nil {
+				// The advice omits a setting that the leader would refuse. A rival that then leads gets advice of its own.
+				if left := caveat.OfLead(s, equal, equal); left != nil && (s.Name == leader.Name || leader.Runs[0].FixedSettings[left[0].Detail] == "") {
 					t.Errorf("%s among %v: after %s, %s still has its own %s", leader.Name, names, found[0].Advice, s.Name, left[0].Detail)
 				}
 			}

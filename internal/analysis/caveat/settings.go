@@ -39,7 +39,7 @@ func equalizing(leader Side, all []Side) (advice note.Changes) {
 		if other := slices.IndexFunc(candidates, func(s Side) bool { return s.dictates(setting, leader, all) }); other >= 0 {
 			at = other
 		}
-		if at < 0 {
+		if at < 0 || leader.Runs[0].FixedSettings[setting] != "" && candidates[at].valueOf(setting) != leader.valueOf(setting) { // it would refuse
 			continue
 		}
 		model := candidates[at]
