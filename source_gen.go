@@ -28,7 +28,7 @@ import "embed"
 //go:embed internal/analysis/collect/*[^_]????.go internal/analysis/collect/*[^t].go
 //go:embed internal/analysis/diagnosis/*[^_]????.go internal/analysis/diagnosis/*[^t].go
 //go:embed internal/analysis/dimension/*[^_]????.go internal/analysis/dimension/*[^t].go
-//go:embed internal/analysis/gate/*[^t].go
+//go:embed internal/analysis/gate/*[^_]????.go internal/analysis/gate/*[^t].go
 //go:embed internal/analysis/metric/*[^_]????.go internal/analysis/metric/*[^t].go internal/analysis/metric/set.go
 //go:embed internal/analysis/outcome/*[^_]????.go internal/analysis/outcome/*[^t].go
 //go:embed internal/analysis/peakload/*[^_]????.go internal/analysis/peakload/*[^t].go

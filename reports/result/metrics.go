@@ -105,7 +105,7 @@ var classMetrics = []Definition{
 	FailedMetric,
 	define(metric.ShutOut, metric.Count, lower, "closed loop: clients whose request starved and was in progress throughout the window",
 		ofClassIn(func(r *Result, k *Class) float64 { return float64(r.shutOut(k)) }).
-			onlyIf(func(r *Result, _ *Class) bool { return !r.LacksHistograms() })).titled("clients shut out").notInCSV(),
+			onlyIf(func(r *Result, _ *Class) bool { return !r.LacksHistograms() })).titled("clients shut out").unless(starvedCensored).notInCSV(),
 }
 
 // runMetrics are measured for the run as a whole.

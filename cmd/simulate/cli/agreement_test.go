@@ -264,7 +264,8 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 		{skewed + "--protocol occ --max-attempts 3", "gave up", "p50 < 1s", "p99 < 1s"},
 		{skewed + "--protocol 2pl-woundwait --classes hi:1:ops=10;lo:1:ops=10 --priority hi=1 --clients 300", "class lo, 73% late", "hi.starved < 0.1%", "starved_worst < 0.1%"},
 		{skewed + "--protocol 2pl-nowait --theta 0.99 --fresh-keys", "retries escape the contended keys", "failed = 0", "abort_ratio < 50%"},
-		{cutOff + "--rate 100", "a fault is still in effect", "failed = 0", "p99 < 50ms"},
+		{cutOff + "--rate 100", "a fault is still in effect", "unfinished > 100", "p99 < 50ms"},
+		{cutOff + "--rate 100", "a fault is still in effect", "unfinished > 100", "failed = 0"}, // After 200 s, 97% have failed.
 		{cutOff + "--rate 20", "a fault is still in effect", "unstable < 1", "p99 < 50ms"},
 		{skewed + "--protocol 2pl-waitdie --clients 200 --mpl 8 --admission-order lifo --duration 2s", "too short", "failed = 0", "p50 < 1h"},
 	} {

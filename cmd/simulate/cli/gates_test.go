@@ -12,6 +12,7 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 	const lifo = uniformKeys + "--protocol 2pl --ops 4 --clients 100 --mpl 8 --admission-order lifo"
 	const shortLIFO = uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --admission-order lifo --duration 400ms"
 	const aboveCapacity = uniformKeys + "--protocol 2pl --rate 2400 --duration 2s"
+	const crash = "run --protocol 2pl --distribution uniform --ops 3 --clients 4 --crash n1@500ms+60s --duration "
 	for _, c := range []struct {
 		line, gate string
 		code       int
@@ -21,6 +22,12 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{lifo, "late<1%", exitFailed, nil},
 		{lifo, "shut_out=0", exitFailed, nil},
 		{lifo, "throughput>1000", exitOK, nil},
+		{lifo, "longest_wait<1h", exitFailed, nil},
+		{shortLIFO + " --deadline 5s", "missed<0.1%", exitInconclusive, nil},
+		{uniformKeys + "--protocol 2pl --ops 3 --clients 4 --rate 2100 --max-open 20 --requests 2000", "p50<16ms", exitFailed, []string{"41% of the requests failed"}},
+		// The outage lasts 1.02 s.
+		{crash + "1200ms", "longest_outage<1s", exitInconclusive, nil},
+		{crash + "3s", "longest_outage<2s", exitOK, nil},
 		{shortLIFO, "p99<20ms", exitFailed, []string{"leaves out unfinished requests"}},
 		{shortLIFO, "mean<15ms", exitFailed, nil},
 		{shortLIFO, "p99<1s", exitInconclusive, nil},
@@ -62,6 +69,18 @@ func TestBiasedValuesAreNotComparable(t *testing.T) {
 			t.Errorf("%s lacks the outcome:\n%s\n%s", format, lines[0], lines[1])
 		}
 	}
+}
+
+func TestABiasedValueIsNoBaselineOfASummary(t *testing.T) {
+	out := stdoutOf(t, strings.Fields(uniformKeys+"--protocol 2pl --ops 3 --clients 40 --mpl 4 --admission-order lifo,fifo --requests 3000 --metric p99")...)
+	if !regexp.MustCompile(`(?m)^2pl fifo .*% +– `).MatchString(out) {
+		t.Errorf("want no ratio to the latency of lifo, which leaves out 35 clients:\n%s", out)
+	}
+}
+
+func TestAdviceOnSeedsKeepsTheMetricOfAReport(t *testing.T) {
+	runs := savedRuns(t, "run --replication quorum --protocol 2pl,to --distribution zipfian --theta 0.3,0.9 --read 0.5,0.95 --ops 3 --clients 8 --requests 1000 --seed 1..3")
+	wantOutput(t, "report "+runs+" --metric p99", exitOK, "--seed auto --metric p99 adds seeds")
 }
 
 func TestLackOfCapacityHasOneName(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
@@ -38,11 +39,15 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
 		return Missed, 0
 	}
 	switch bias := Bias(c.Metric, r); {
-	case bias == 0, c.Op[0] == '>':
+	case c.Op[0] == '>':
+		return Met, 0
+	case failedRefute(c, r):
+		return Missed, outcome.FailedRequests
+	case bias == 0:
 		return Met, 0
 	case bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(shutOutShare(c.Metric, r)):
 		return Met, 0
-	case bias.Has(EndedTooSoon) && !unfinishedRefute(c, r):
+	case bias.Has(EndedTooSoon) && !unfinishedRefute(c, r), !censoringOf(c.Metric).isUnbounded():
 		return Inconclusive, bias
 	default:
 		return Missed, bias
@@ -70,13 +75,16 @@ func Flatters(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome
 	return symptoms
 }
 
-// Bias returns the symptom by which a latency, or a measure of starvation, is lower than the run deserves, or 0.
+// Bias returns the symptom by which a metric is lower than the run deserves, or 0.
 func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	tail, isLatency := m.Tail()
 	if !isLatency {
 		tail = 0
 	}
 	k, o := r.MeasuredClass(m.Class), r.Outcome()
+	if c := censoringOf(m); c != 0 && k != nil {
+		return c.bias(r, k)
+	}
 	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && m.Name != metric.Late {
 		return hidden
 	}
@@ -127,6 +135,21 @@ func mayExceedCapacity(r *result.Result) bool {
 func shutOutShare(m metric.Metric, r *result.Result) float64 {
 	clients, _ := r.Measure(m.Class, metric.ShutOut)
 	return clients / float64(max(r.Settings().Clients, 1))
+}
+
+// failedRefute reports whether the failed requests, together with the committed ones that exceed a bound on a percentile,
+// are more than its tail.
+func failedRefute(c metric.Comparison, r *result.Result) bool {
+	const resolution, roundingError = 1.001, 1e-9 // The first is that of a histogram.
+	p, isPercentile := metric.ParsePercentile(c.Metric.Name)
+	failed, _ := r.Measure(c.Metric.Class, metric.Failed)
+	if !isPercentile || failed == 0 {
+		return false
+	}
+	committed, _ := r.Histograms(r.MeasuredClass(c.Metric.Class))
+	all := committed.Count()
+	slow := slices.DeleteFunc(committed, func(b percentile.Bucket) bool { return float64(b.Max()) <= resolution*c.Bound })
+	return all > 0 && failed+float64((1-failed)*stats.Ratio(slow.Count(), all)) > (100-p)/100+roundingError
 }
 
 // unfinishedRefute reports whether a latency would miss its bound even if the unfinished requests that are already older

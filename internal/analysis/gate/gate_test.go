@@ -33,6 +33,23 @@ func run(spec string, committed, stuck int, edits ...func(*result.Result)) *resu
 
 func trend(r *result.Result) { r.MarkUnsteady("a trend") }
 
+func growing(r *result.Result) { r.Unstable, r.Unsteady = true, "a growing backlog" }
+
+// rejects turns away so many arrivals, and makes the slowest tenth of the committed requests take 30 ms.
+func rejects(n uint64) func(*result.Result) {
+	return func(r *result.Result) {
+		r.TurnedAway, r.Failed = n, new(float64(n)/float64(n+r.Committed))
+		r.Classes[0].LatencyHistogram = percentile.Of(slices.Repeat(append(slices.Repeat([]int64{10 * ms}, 9), 30*ms), int(r.Committed/10))...).Encode()
+	}
+}
+
+// outageUntil gives a run an outage of one second.
+func outageUntil(end int64) func(*result.Result) {
+	return func(r *result.Result) {
+		r.Availability = &result.Availability{Faults: []result.Fault{{}}, UnavailableNS: 1000 * ms, Outages: []result.Outage{{FromNS: end - 1000*ms, ToNS: end}}}
+	}
+}
+
 func TestJudge(t *testing.T) {
 	for name, c := range map[string]struct {
 		run  *result.Result
@@ -50,6 +67,18 @@ func TestJudge(t *testing.T) {
 			"p50<20ms": Met, "p99<9s": Missed, "p99<11s": Inconclusive, "mean<200ms": Missed, "mean<220ms": Inconclusive,
 			"max<9s": Missed, "starved<5%": Inconclusive,
 		}},
+		"open and unstable": {run(`,"rate":200`, 1000, 1000, growing), map[string]Verdict{
+			"failed<1%": Inconclusive, "turned_away=0": Inconclusive, "given_up/commit<1": Inconclusive, "oldest_unfinished<1h": Missed, "throughput<1k/s": Met,
+		}},
+		"shut out, without deadlines": {run("", 40_000, 2), map[string]Verdict{"failed<1%": Met, "longest_wait<1h": Missed}},
+		"too short to starve":         {run("", 1000, 0, func(r *result.Result) { r.Starvation.Censored = true }), map[string]Verdict{"shut_out=0": Missed}},
+		"an outage has ended":         {run("", 1000, 0, outageUntil(9999*ms)), map[string]Verdict{"unavailable<2s": Met, "longest_outage<2s": Met, "longest_wait<1h": Met}},
+		"an outage goes on": {run("", 1000, 0, outageUntil(10_000*ms)), map[string]Verdict{
+			"unavailable<2s": Inconclusive, "longest_outage<2s": Inconclusive, "longest_outage<1s": Missed, "longest_wait<1h": Inconclusive,
+		}},
+		// 44% fail, and 5.6% take 30 ms. With 100 more failures, the two are over half of all requests.
+		"many fail":             {run(`,"rate":200`, 1000, 0, rejects(790)), map[string]Verdict{"p50<20ms": Met}},
+		"the median is slow":    {run(`,"rate":200`, 1000, 0, rejects(890)), map[string]Verdict{"p50<20ms": Missed, "p50<31ms": Met}},
 		"clients wait, briefly": {run("", 9980, 20, trend), map[string]Verdict{"p50<20ms": Met, "p99<20ms": Inconclusive}},
 		"two clients shut out":  {run("", 40_000, 2), map[string]Verdict{"starved<1%": Missed, "late<1%": Missed, "starved<3%": Met, "shut_out=2": Met, "p90<20ms": Met, "p99<20ms": Missed}},
 	} {

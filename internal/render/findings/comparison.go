@@ -104,6 +104,9 @@ func (w Writer) OfRanking(c *rank.Comparison) (all List) {
 	}
 	if n := c.OpenCells(); n > 0 {
 		remedy := note.Changes{}.Set("seed", "auto")
+		if !c.By.Default() { // A report may rank by another metric than its spec does.
+			remedy = remedy.Set("metric", c.By.Metric().String())
+		}
 		text := w.Wording.Sprintf("Too little data at %s: %v adds seeds where needed", units.Plural(n, "point"), remedy.Message())
 		all = append(all, Finding{Kind: openWinner, Severity: note.SeverityWarning, Text: text, Remedy: remedy})
 	}

@@ -342,6 +342,9 @@ func (t *conclusionText) ties() Sentence {
 	case len(t.Having(rank.Undecided)) > 0:
 		return plain("no lead" + about + " is significant" + t.unlessEverywhere(level))
 	case absences[t.By] != "" && !slices.ContainsFunc(level, occurs):
+		if len(level) > 1 && len(level) == len(t.Standings) {
+			return plain(absences[t.By] + " in any configuration")
+		}
 		return plain(absences[t.By] + t.where(level))
 	case isolationOf(t.Conclusion).outsiders: // the opening has named the protocols
 		return plain("differences" + about + " are negligible" + t.where(level))

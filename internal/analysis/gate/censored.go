@@ -1,0 +1,62 @@
+package gate
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/outcome"
+	"interleave/reports/result"
+)
+
+// This file has the metrics, other than latency and starvation, that the end of a run censors.
+
+// A censoring is the way in which a metric would grow in a longer run.
+type censoring int
+
+const (
+	ofWaits   censoring = iota + 1 // with the ages of the unfinished requests, like the maximum latency
+	ofLosses                       // as those requests reach their deadlines, or fill the queue
+	ofOutages                      // with an outage that has not ended
+	ofDegradation
+)
+
+var censorings = map[string]censoring{
+	"longest_wait_ns": ofWaits, "oldest_unfinished_ns": ofWaits, "age_ratio": ofWaits,
+	metric.Missed: ofLosses, metric.Failed: ofLosses, "given_up": ofLosses, "turned_away": ofLosses,
+	result.UnavailableMetric.Name: ofOutages, "longest_outage_ns": ofOutages,
+	result.DegradedMetric.Name: ofDegradation,
+}
+
+func censoringOf(m metric.Metric) censoring {
+	return censorings[strings.TrimSuffix(m.Name, metric.PerCommitSuffix)]
+}
+
+// bias returns the symptom by which a metric of class k would be higher in a longer run, or 0.
+func (c censoring) bias(r *result.Result, k *result.Class) outcome.Outcome {
+	_, stuck := k.LateRequests()
+	var symptoms outcome.Outcome
+	switch {
+	case c == ofDegradation:
+		symptoms = outcome.Collapse | outcome.OverCapacity | outcome.NoRecovery
+	case c == ofLosses && r.Settings().Rate == 0 && !result.HasDeadlines(r): // Nothing ends a request that waits.
+		return 0
+	case c == ofOutages:
+	case stuck > 0:
+		symptoms = outcome.FallsBehind | outcome.ShutOut | outcome.Trend | outcome.ShortWindow
+	case k.Name == metric.All: // A class with priority can keep up while another does not.
+		symptoms = outcome.FallsBehind | outcome.ShutOut
+	}
+	if symptom := (r.Outcome() & symptoms).Cause(); symptom != 0 || !endsInOutage(r) {
+		return symptom
+	}
+	return outcome.NoRecovery
+}
+
+// isUnbounded reports whether the metric grows without bound in a run that falls behind. The others may stay within any bound
+// that they have not reached.
+func (c censoring) isUnbounded() bool { return c == 0 || c == ofWaits }
+
+func endsInOutage(r *result.Result) bool {
+	return r.Availability != nil && slices.ContainsFunc(r.Availability.Outages, func(o result.Outage) bool { return o.ToNS >= r.WarmupNS+r.WindowNS })
+}
