@@ -33,7 +33,8 @@ func TestReleasedJSONFields(t *testing.T) {
 	eachRelease(t, "json-fields.txt", func(t *testing.T, path string) {
 		var released []string
 		for _, line := range splitLines(fileText(t, path)) {
-			if strings.HasPrefix(line, "$ sensitivity") { // Whether it finds a reversal or a tie depends on the default costs.
+			// Some fields appear only with a certain answer, which depends on the default costs and on the runs of the search.
+			if strings.HasPrefix(line, "$ sensitivity") || strings.HasPrefix(line, "$ tune") {
 				line += " --defaults " + filepath.Dir(path)
 			}
 			if args, ok := strings.CutPrefix(line, "$ "); !ok {

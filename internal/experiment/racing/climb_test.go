@@ -82,3 +82,37 @@ func TestLateChallengerCatchesUp(t *testing.T) {
 		}
 	}
 }
+
+// The gain is that of the best of nine values over the default, and the noise is 2%.
+func TestStoppingEarlySavesTrialsAndKeepsGainsThatMatter(t *testing.T) {
+	const searches = 100
+	space := Space{Dimensions: []Dimension{{Size: 9, Ordered: true, Weight: 1}}}
+	for _, gain := range []float64{0, 0.08} {
+		trials, misses := map[bool]int{}, 0
+		for _, early := range []bool{false, true} {
+			for i := range searches {
+				value := func(p Point) float64 { return 1 + gain*float64(p[0])/8 }
+				o := run(t, Problem{Space: space, Sign: 1, Budget: 80, Seed: rng.Seed(i), StopsEarly: early}, func(t Trial) Sample {
+					return Sample{Values: []float64{value(t.Point) + 0.02*noise(i, t)}}
+				})
+				if trials[early] += o.Trials; early && value(o.Winner.Point) < (1+gain)*(1-2*indifference) {
+					misses++
+				}
+			}
+		}
+		if misses > searches/20 || gain == 0 && 10*trials[true] > 9*trials[false] {
+			t.Errorf("gain %v: %d searches miss it; %d trials, and %d without stopping early", gain, misses, trials[true], trials[false])
+		}
+	}
+}
+
+func TestANegligibleGainIsNotConfirmedUnlessTheDefaultIsInfeasible(t *testing.T) {
+	space := Space{Dimensions: []Dimension{{Size: 2, Weight: 1}}}
+	for bound, want := range map[float64]int{0: 0, 100.5: 1} {
+		p := Problem{Space: space, Sign: 1, Budget: 40, StopsEarly: true, Constraints: []Constraint{{Sign: 1, Offset: bound}}}
+		o := run(t, p, func(t Trial) Sample { return Sample{Values: []float64{100 + float64(t.Point[0]) + 0.1*noise(0, t)}} })
+		if o.Winner.Point[0] != want || o.Discarded != nil {
+			t.Errorf("at least %v: the winner is %+v, want [%d]", bound, o.Winner, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package racing
 
 import (
+	"math"
 	"slices"
 
 	"interleave/internal/analysis/stats"
@@ -54,6 +55,19 @@ type Explored struct {
 	Means    []float64
 	Trials   int
 	Rejected string
+}
+
+// gainsNothing reports whether the default is acceptable, and the winner is only negligibly better on the full-length trials
+// that they share. Those trials have selected the winner, and so overstate its gain.
+func (s *search) gainsNothing(winner *candidate, g goal) bool {
+	shared := slices.DeleteFunc(slices.Clone(winner.seeds), func(seed Seed) bool {
+		return s.lengths[seed] < 1 || !slices.Contains(s.base.seeds, seed)
+	})
+	if len(shared) < 2 {
+		return false
+	}
+	base, best := s.score(s.base, g, shared, 1), s.score(winner, g, shared, 1)
+	return base.rejected == 0 && base.violation == 0 && base.loss-best.loss < float64(indifference*math.Abs(base.loss))
 }
 
 func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {

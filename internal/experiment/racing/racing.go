@@ -41,6 +41,8 @@ type Problem struct {
 	TooShort func(p Point, seeds int) bool
 	// If Former is set, the search asks for the trials that it did up to release 0.8.
 	Former bool
+	// If StopsEarly is set, the search spends no trials on gains that are near the negligible, even if its budget has room.
+	StopsEarly bool
 }
 
 // MinBudget returns the smallest budget for a number of constraints of kind OfBest.
@@ -141,6 +143,9 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		main.constraints = append(main.constraints, i)
 	}
 	winner, length := s.optimize(main, limit-min(len(p.Space.Dimensions), limit/20))
+	if p.StopsEarly && s.gainsNothing(winner, main) {
+		winner = s.base
+	}
 	length = s.lengthFor(length, winner, s.base)
 	o := s.confirm(s.prune(winner, limit), s.newSeeds(Fresh, fresh, length))
 	if s.err != nil {

@@ -47,7 +47,7 @@ func TestAReversalHasTheRatioAndTheCaveatsOfItsRuns(t *testing.T) {
 		}
 	}))
 	want, _ := rank.NewVariant("", rank.By{}, runs["occ"]).RatioTo(rank.NewVariant("", rank.By{}, runs["2pl"]))
-	if len(r.Reversals) != 1 || r.Reversals[0].Lead != (sensreport.Ratio{Value: want.Mean, Low: want.Mean - want.Half, High: want.Mean + want.Half, Seeds: freshSeeds}) {
+	if len(r.Reversals) != 1 || r.Reversals[0].Lead != (sensreport.Ratio{Value: want.Mean, Low: want.Mean - want.Half, High: want.Mean + want.Half, Seeds: len(runs["occ"])}) {
 		t.Errorf("got %+v, want a lead of %+v", r.Reversals, want)
 	}
 	wantText(t, r, senstext.Brief, "Short window: the runs of occ (--pipeline) are so brief", "use --requests 9000")

@@ -54,6 +54,17 @@ func overloaded(v *rank.Variant) bool {
 	return v.Exclusion() == rank.Collapsed || v.Exclusion() == rank.NoPeak
 }
 
+// alwaysCollapses reports whether a is overloaded on every seed. Further seeds cannot undo that.
+func (c *comparison) alwaysCollapses() bool {
+	return !slices.ContainsFunc(c.a.Runs, func(r *result.Result) bool { return !overloaded(rank.NewVariant("", c.a.By, []*result.Result{r})) })
+}
+
+// isBeyondRepair reports whether further seeds cannot show a lead of b, because a symptom on one seed decides for all. Runs
+// that are too short lose only to a rival that is far ahead.
+func (c *comparison) isBeyondRepair() bool {
+	return !c.b.Ranked() || c.b.TooShort() || c.a.TooShort() && c.score() > -largeScore
+}
+
 func (c *comparison) swapped() *comparison { return newComparison(c.b, c.a) }
 
 // repeats reports whether c's runs had the same events as the first ones of another comparison, so that whatever

@@ -12,6 +12,9 @@ const (
 	largeScore = 0.2
 	// promisingT is the t statistic that a candidate must be heading for, to get more seeds.
 	promisingT = 2
+	// interimShare is the part of the error rate that the test on half of the fresh seeds spends. It is that of the spending
+	// function t³, which leaves the last test nearly all of its power.
+	interimShare = 1.0 / 8
 )
 
 // confirm tests the candidates on the fresh seeds. One that is not promising after one, two or four of them is
@@ -29,28 +32,46 @@ func (q *question) confirm() error {
 	})
 }
 
-// addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict.
+// addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict. Most of the
+// time of an analysis goes here, because an alternative that reverses a lead often needs long runs.
 func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
-	for seeds := 2; seeds <= freshSeeds; seeds *= 2 {
+	stopsEarly := q.sampler.spec.StopsSearchesEarly()
+	for seeds := 1; seeds <= freshSeeds; seeds *= 2 {
 		var samples []sample
 		q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) { samples = append(samples, t.confirmPair(p, seeds)...) })
 		if err := q.sampler.measure("confirmation", samples); err != nil {
 			return err
 		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
-			switch c := q.confirmation(t, p); {
+			c := q.confirmation(t, p)
+			futile := stopsEarly && c.isBeyondRepair()
+			switch alpha, tested := q.look(c); {
+			case seeds == 1 && !futile: // One seed can only show that more are useless.
 			case c.leads(rank.Alpha):
 				*f = finding{state: holds}
-			case seeds == freshSeeds:
-				verdict := q.verdict(t, p)
+			case seeds == freshSeeds, tested && c.swapped().leads(alpha):
+				verdict := q.verdict(c, p, alpha)
 				verdict.threshold = f.threshold // A retest follows the search for thresholds.
 				*f = verdict
-			case hopeless(c):
+			case hopeless(c), futile:
 				*f = inconclusive(c)
 			}
 		})
 	}
 	return nil
+}
+
+// look returns the two-sided error rate at which a confirmation is tested on the seeds that it has, and whether it is tested.
+// The looks are a group sequential test, whose error rates add up to q.alpha.
+func (q *question) look(c *comparison) (alpha float64, tested bool) {
+	switch seeds := len(c.scores); {
+	case !q.sampler.spec.StopsSearchesEarly():
+		return q.alpha, seeds == freshSeeds
+	case seeds == freshSeeds:
+		return (1 - interimShare) * q.alpha, true
+	default: // A win over a row that collapses needs no test, so it spends nothing.
+		return interimShare * q.alpha, seeds == freshSeeds/2 || seeds > 1 && c.alwaysCollapses()
+	}
 }
 
 // chooseWindows lets a trial be confirmed with the short window if all its reversals are large, in the screening and
@@ -67,7 +88,8 @@ func (q *question) chooseWindows() error {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 		if full.score() > tieScore && short.score() > -largeScore {
 			*f = inconclusive(full)
-		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() {
+		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() ||
+			q.sampler.spec.StopsSearchesEarly() && needsFullLength(short.test().Caveats) {
 			t.confirmation = fresh
 		}
 	})
@@ -80,10 +102,17 @@ func (q *question) retest() error {
 	if !q.sampler.spec.RetestsShortRuns() {
 		return nil
 	}
-	for _, t := range q.trials {
-		q.reopen(t)
+	for _, combinations := range []bool{false, true} { // A reversal by one part makes the retest of a combination needless.
+		for _, t := range q.trials {
+			if (t.parts != nil) == combinations {
+				q.reopen(t)
+			}
+		}
+		if err := q.addFreshSeeds(func(c *comparison) bool { return len(c.scores) > 2 && c.untestable() }); err != nil {
+			return err
+		}
 	}
-	return q.addFreshSeeds(func(c *comparison) bool { return len(c.scores) > 2 && c.untestable() })
+	return nil
 }
 
 // reopen makes candidates of those findings of a trial that need runs of full length.
@@ -91,7 +120,11 @@ func (q *question) reopen(t *trial) {
 	reopened := false
 	for lead, p := range q.leads {
 		f, fullLength := &t.findings[lead], t.confirmation == fresh && t.isConfirmed(p)
-		if !fullLength && (f.untested || f.state == reversed) && f.caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow) {
+		switch {
+		case fullLength, !f.untested && f.state != reversed, !needsFullLength(f.caveats):
+		case q.sampler.spec.StopsSearchesEarly() && t.hasPartIn(lead, reversed):
+			*f = finding{state: refused}
+		default:
 			f.state, reopened = candidate, true
 		}
 	}
@@ -102,10 +135,14 @@ func (q *question) reopen(t *trial) {
 	}
 }
 
-// verdict interprets the confirmation of a reversal.
-func (q *question) verdict(t *trial, p pair) finding {
-	c := q.confirmation(t, p)
-	f, test := finding{state: reversed}, c.a.Versus(c.b, q.alpha)
+// needsFullLength reports whether the caveats of short runs make their finding unreliable.
+func needsFullLength(caveats caveat.List) bool {
+	return caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow)
+}
+
+// verdict interprets the confirmation c of a reversal, at the two-sided error rate alpha.
+func (q *question) verdict(c *comparison, p pair, alpha float64) finding {
+	f, test := finding{state: reversed}, c.a.Versus(c.b, alpha)
 	if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
 		f = undecidedBy(obstacles)
 	} else if test.Winner != c.b {

@@ -201,11 +201,16 @@ func (t *trial) initialState(lead int, p pair) state {
 		return refused
 	case !t.changed[p.first] && !t.changed[p.second]:
 		return holds
-	case slices.ContainsFunc(t.parts, func(part *trial) bool { return part.findings[lead].state == candidate }):
+	case t.hasPartIn(lead, candidate):
 		return refused // one part is enough, so the combination adds nothing
 	default:
 		return open
 	}
+}
+
+// hasPartIn reports whether t is a combination with a part whose finding on a lead is in a state.
+func (t *trial) hasPartIn(lead int, s state) bool {
+	return slices.ContainsFunc(t.parts, func(part *trial) bool { return part.findings[lead].state == s })
 }
 
 // each visits the findings that are in a state.

@@ -14,13 +14,13 @@
 //	screening     every row under each alternative    1 to 6      short
 //	load          a ladder of loads, down and up      1 to 6      short
 //	combinations  pairs of alternatives, likewise     1 to 6      short
-//	confirmation  the apparent reversals              8 fresh     as in simulate run
+//	confirmation  the apparent reversals              1 to 8      as in simulate run
 //	thresholds    three values on the way to each     3           short
-//	retests       findings whose runs were too short  8 fresh     as in simulate run
+//	retests       findings whose runs were too short  1 to 8      as in simulate run
 //
 // A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
-// breaks the tie. The fresh seeds take no part in choosing what to confirm. The tests, confidence intervals and caveats
-// are those of package rank. Only the finding that a clear lead holds can rest on the scores of a few screening seeds.
+// breaks the tie. The confirmation and the retests use the fresh seeds, which take no part in choosing what to confirm.
+// The tests, confidence intervals and caveats are those of package rank. Only the finding that a clear lead holds can rest on the scores of a few screening seeds.
 package sensitivity
 
 import (
