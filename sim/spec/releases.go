@@ -46,20 +46,6 @@ func (a assignments) hasDimensions() bool {
 
 const lastWithoutDimensions = "0.6.0"
 
-// RetestsShortRuns reports whether the spec's version is one in which simulate sensitivity repeats short runs at full
-// length if they prove too short. A stored analysis of an earlier version lacks those runs. It is part of the simulator's
-// implementation.
-func (s *Spec) RetestsShortRuns() bool { return !s.given.predates("0.8.0") }
-
-// ConvertsEachRow reports whether the spec's version converts a testbed's configuration for each row of a sweep or of a
-// measurement table. A stored search of an earlier version has the runs of one conversion. It is part of the simulator's
-// implementation.
-func (s *Spec) ConvertsEachRow() bool { return !s.given.predates("0.8.0") }
-
-// AveragesIgnoredColumns reports whether the spec's version is one in which simulate calibrate averages the rows that
-// differ in any ignored column. It is part of the simulator's implementation.
-func (s *Spec) AveragesIgnoredColumns() bool { return s.given.predates("0.8.0") }
-
 // predates reports whether the spec's version is older than a release.
 func (a assignments) predates(version string) bool {
 	return a.releaseIndex() < slices.IndexFunc(releases, func(r release) bool { return r.version == version })
