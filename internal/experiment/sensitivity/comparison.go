@@ -59,9 +59,9 @@ func (c *comparison) alwaysCollapses() bool {
 	return !slices.ContainsFunc(c.a.Runs, func(r *result.Result) bool { return !overloaded(rank.NewVariant("", c.a.By, []*result.Result{r})) })
 }
 
-// isBeyondRepair reports whether further seeds cannot show a lead of b, because a symptom on one seed decides for all. Runs
+// isFutile reports whether further seeds cannot show a lead of b, because a symptom on one seed decides for all. Runs
 // that are too short lose only to a rival that is far ahead.
-func (c *comparison) isBeyondRepair() bool {
+func (c *comparison) isFutile() bool {
 	return !c.b.Ranked() || c.b.TooShort() || c.a.TooShort() && c.score() > -largeScore
 }
 

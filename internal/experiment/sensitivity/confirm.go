@@ -44,7 +44,7 @@ func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 			c := q.confirmation(t, p)
-			futile := stopsEarly && c.isBeyondRepair()
+			futile := stopsEarly && c.isFutile()
 			switch alpha, tested := q.look(c); {
 			case seeds == 1 && !futile: // One seed can only show that more are useless.
 			case c.leads(rank.Alpha):
@@ -86,10 +86,13 @@ func (q *question) chooseWindows() error {
 	}
 	q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
-		if full.score() > tieScore && short.score() > -largeScore {
+		isSmall := max(short.score(), full.score()) > -largeScore
+		dependsOnWindow := short.a.Ranked() != full.a.Ranked() || full.b.Unsteady()
+		wouldBeRetested := q.sampler.spec.StopsSearchesEarly() && needsFullLength(short.test().Caveats)
+		switch {
+		case full.score() > tieScore && short.score() > -largeScore:
 			*f = inconclusive(full)
-		} else if max(short.score(), full.score()) > -largeScore || short.a.Ranked() != full.a.Ranked() || full.b.Unsteady() ||
-			q.sampler.spec.StopsSearchesEarly() && needsFullLength(short.test().Caveats) {
+		case isSmall, dependsOnWindow, wouldBeRetested:
 			t.confirmation = fresh
 		}
 	})

@@ -20,7 +20,8 @@
 //
 // A tie for first place is analysed as two leads of size zero, one in each direction, so that a "reversal" of either
 // breaks the tie. The confirmation and the retests use the fresh seeds, which take no part in choosing what to confirm.
-// The tests, confidence intervals and caveats are those of package rank. Only the finding that a clear lead holds can rest on the scores of a few screening seeds.
+// The tests, confidence intervals and caveats are those of package rank. Only the finding that a clear lead holds can
+// rest on the scores of a few screening seeds.
 package sensitivity
 
 import (
