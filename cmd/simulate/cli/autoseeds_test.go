@@ -40,13 +40,20 @@ func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
 		for _, flags := range earlier {
 			run(autoSweep+" --out DIR/"+name+" "+flags, 0)
 		}
+		_, errs, _ := command(nil, "", "report", filepath.Join(dir, name))
+		if strings.Contains(oneLine(errs), "is unfinished") != (name == "parts") {
+			t.Errorf("after %s, report notes %q", earlier, errs)
+		}
 		if got := run(autoSweep+" --seed auto --out DIR/"+name, 0); got != whole || !slices.Equal(runFiles(name), runFiles("whole")) {
 			t.Errorf("after %s: %d runs, and\n%s\nwant %d, and\n%s", earlier, len(runFiles(name)), got, len(runFiles("whole")), whole)
 		}
 	}
 	table := func(text string) string { return text[:strings.Index(text, "All tables")] }
-	if got := run("report DIR/whole", 0); table(got) != table(whole) {
-		t.Errorf("report:\n%s\nwant\n%s", got, whole)
+	if got, errs, _ := command(nil, "", "report", filepath.Join(dir, "whole")); table(got) != table(whole) || errs != "" {
+		t.Errorf("report:\n%s%s\nwant\n%s", errs, got, whole)
+	}
+	if got := run("report DIR/whole --format json", 0); got != run(autoSweep+" --seed auto --out DIR/whole --format json", 0) || !strings.Contains(got, "auto_seeds") {
+		t.Error("report does not give the JSON of run, whose tests are sequential")
 	}
 	run("verify DIR/others", 0)
 	added := slices.DeleteFunc(runFiles("whole"), func(name string) bool {
@@ -55,6 +62,9 @@ func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
 	})
 	if err := os.Remove(filepath.Join(dir, "whole", added[0])); err != nil {
 		t.Fatal(err)
+	}
+	if out := run("report DIR/whole", 0); !strings.Contains(out, "Incomplete: 1 of") {
+		t.Errorf("the report without a run: %s", out)
 	}
 	if out := run("verify DIR/whole", 1); !strings.Contains(out, "DIFFERENT") {
 		t.Errorf("without a run: %s", out)

@@ -136,6 +136,11 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 	if simulated > 0 {
 		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(simulated, "run"))
 	}
+	for _, path := range paths {
+		if err := store.CheckAutoSeeds(path); err != nil && simulated == 0 {
+			cmd.env.notef("%v; it may add seeds", err)
+		}
+	}
 	var unmeasured []string
 	for _, command := range cmd.unmeasured {
 		foundElsewhere := slices.ContainsFunc(all, func(r *reports.Result) bool { return r.Command == command })
@@ -176,7 +181,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		}
 		if slices.ContainsFunc(results, runset.IsMeasured) { // They have their rows.
 			cmd.unmeasured = append(cmd.unmeasured, store.Unmeasured(path, results)...)
-		} else if s := store.SpecIn(path); s != nil && slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return s.Texts(name) != nil }) {
+		} else if s := store.SpecIn(path); s != nil && addsToResults(s) {
 			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
 				results = store.NameRows(s, results)
 			}
@@ -202,6 +207,11 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		store.Sort(all)
 	}
 	return all, nil
+}
+
+// addsToResults reports whether a spec says something about its runs that their files do not; see store.NameRows.
+func addsToResults(s *spec.Spec) bool {
+	return s.HasAutoSeeds() || slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return s.Texts(name) != nil })
 }
 
 // provenance identifies the program that produced the runs at a path. An empty field is unknown.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/units"
@@ -27,6 +28,16 @@ func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 		}
 	}
 	return runs, err
+}
+
+// wholeLooks adds to the stored runs of a sweep with automatic seeds those that they imply, because a row gets all seeds up to
+// one of the looks. first are the runs of its spec.
+func wholeLooks(first, stored []spec.Run) []spec.Run {
+	last := map[string]int{} // by row
+	for _, r := range stored {
+		last[seeds.Key(r)] = max(last[seeds.Key(r)], rank.NextSeeds(int(r.Seed)-1))
+	}
+	return slices.DeleteFunc(seeds.Possible(first), func(r spec.Run) bool { return int(r.Seed) > last[seeds.Key(r)] })
 }
 
 // Settle replaces the possible runs of a sweep with automatic seeds by those that it has chosen. An earlier sweep may have stored

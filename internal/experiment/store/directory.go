@@ -168,6 +168,10 @@ func plannedIn(dir string) []spec.Run {
 	if err != nil { // of another version of this program, say
 		return nil
 	}
+	if s.HasAutoSeeds() {
+		first, _ := s.Expand() // It has just succeeded.
+		return wholeLooks(first, runs)
+	}
 	return runs
 }
 

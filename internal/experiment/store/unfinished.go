@@ -26,3 +26,12 @@ func CheckFinished(dir string, kinds ...Kind) error {
 	}
 	return nil
 }
+
+// CheckAutoSeeds returns an error if dir has a sweep with automatic seeds that has not finished. It may have stopped between
+// two looks, where [Missing] finds nothing.
+func CheckAutoSeeds(dir string) error {
+	if s := SpecIn(dir); s != nil && s.HasAutoSeeds() && !Exists(dir, SumsFile) {
+		return Unfinished(dir, "simulate run")
+	}
+	return nil
+}
