@@ -91,7 +91,9 @@ func MapKey(c *rank.Conclusion) (items []string) {
 	explain("several names: a shared lead", func(s rank.Standing) bool { return len(s.Leaders) > 1 && s.Verdict() == rank.Tied })
 	explain("?: behind, but not significantly", func(s rank.Standing) bool { _, trailing := s.Front(); return trailing != nil })
 	explain("or: too little data to choose", func(s rank.Standing) bool { return len(s.Leaders) > 1 && s.Verdict() != rank.Tied })
-	explain("tie: negligible difference", func(s rank.Standing) bool { return s.Outcome != rank.Decided && s.Verdict() == rank.Tied })
+	isTie := func(s rank.Standing) bool { return s.Outcome != rank.Decided && s.Verdict() == rank.Tied }
+	explain("tie: negligible difference", isTie)
+	explain("names that tie: no clear lead over the rest", func(s rank.Standing) bool { return isTie(s) && len(s.Tied()) < len(s.Contenders()) })
 	explain(unopposed+": no rival can be ranked", rank.Standing.Unopposed)
 	explain(MapMarks[rank.Incomparable]+" "+Verdicts[rank.Incomparable], func(s rank.Standing) bool { return s.Verdict() == rank.Incomparable })
 

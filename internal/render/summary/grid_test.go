@@ -82,6 +82,19 @@ func TestTerminalNamesSharedLeadsInEveryColumn(t *testing.T) {
 	}
 }
 
+func TestKeyTellsATieOfSomeFromASharedLead(t *testing.T) {
+	for throughput, explained := range map[float64]bool{500: false, 975: true} { // order: independent cases
+		runs := fake.WithLoser(fake.Map("==", "=="), "occ", throughput)
+		for _, r := range runs[8:] {
+			r.Confidence.Throughput.Half = throughput / 40
+		}
+		w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
+		if text := strings.Join(strings.Fields(w.grid(20)), " "); strings.Contains(text, "names that tie") != explained {
+			t.Errorf("with a rival of %v txn/s:\n%s", throughput, w.grid(20))
+		}
+	}
+}
+
 func TestSweepOfOneSettingHasTheWordsOfAMap(t *testing.T) {
 	runs := fake.Map("t=?=")
 	runs[5].Latency.P99NS, runs[5].Confidence.P99NS.Mean = 11e6, 11e6
