@@ -298,6 +298,15 @@ func TestOverloadPreset(t *testing.T) {
 	audit(t, p)
 }
 
+func TestPhasesPreset(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl&distribution=uniform&replication=none&requests=50")
+	p.Wait(experimentDone)
+	p.Click(".presets button:nth-child(4)")
+	p.Wait(experimentDone + " && " + shows(".answer", "sale") + " && " + shows(".results svg", "sale"))
+	audit(t, p)
+}
+
 func TestOptimumAtAnEdgeFitsAPhone(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&backoff=1ms,8ms&"+tinyRuns)
