@@ -28,7 +28,7 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 	if !cmd.output.format.isText() {
 		return context
 	}
-	if cmd.followMode().checkFlags(c) != nil || historyFileOf(runs) != "" {
+	if cmd.followMode().checkFlags(c) != nil || historyFileOf(runs) != "" || s.HasAutoSeeds() {
 		context.Refused = []string{"follow"}
 	}
 	if !c.Flags().Changed("fault") {

@@ -21,8 +21,8 @@ func (v *Variant) latencyBound() bool {
 	if !closedLoop || r.Committed == 0 || r.Peak != nil || r.Measured != nil || v.faulted() || v.Exclusion() == Collapsed {
 		return false
 	}
-	if r.Settings().DedicatedClients {
-		return false // The remedy is a search for the peak, which dedicated clients do not allow.
+	if r.Settings().DedicatedClients || r.Phases != nil {
+		return false // The remedy is a search for the peak, which these do not allow.
 	}
 	return !runset.Bottlenecked(r) && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
 }

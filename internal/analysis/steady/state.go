@@ -57,7 +57,7 @@ func Of(runs ...*result.Result) (s State) {
 		s.Outcome = s.Outcome&^Steadiness | worst
 		s.Evidence = runs[slices.IndexFunc(runs, func(r *result.Result) bool { return r.Outcome().Has(worst) })]
 	}
-	if s.Has(Steadiness &^ outcome.Unstable) {
+	if s.Has(Steadiness&^outcome.Unstable) && runs[0].Phases == nil { // Phases decide the length of a run.
 		s.Remedy = remedyOf(runs)
 	}
 	return s

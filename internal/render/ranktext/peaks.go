@@ -16,7 +16,11 @@ func LatencyBound(c *rank.Comparison, wording message.Renderer) string {
 	if !found {
 		return ""
 	}
-	return "At this load the ranking" + where + " reflects latency; try " + prose.Unbroken(wording.Render(message.SettingValue("clients", result.PeakLoad)))
+	advice := prose.Unbroken(wording.Render(message.SettingValue("clients", result.PeakLoad)))
+	if c.Results[0].AutoSeeds { // The search needs to know its seeds.
+		advice += " with " + prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
+	}
+	return "At this load the ranking" + where + " reflects latency; try " + advice
 }
 
 // latencyBoundScope reports whether a ranking by throughput is only one by latency, because the load is light. where is

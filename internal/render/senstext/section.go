@@ -119,8 +119,8 @@ func loadText(q *sensreport.Question, above []answer.Part, detail Detail) string
 		outcome = "the ranking holds"
 	}
 	text := fmt.Sprintf("Load (%s to %s %s): %s.", l.From, l.To, unit, outcome)
-	if shell.ParseCommand(q.Command).Has("dedicated-clients") {
-		return text // There is no search for the peak of dedicated clients.
+	if slices.ContainsFunc([]string{"dedicated-clients", "phases", "fault", "crash", "per-client"}, shell.ParseCommand(q.Command).Has) {
+		return text // These allow no search for the peak.
 	}
 	comparison := message.Either(message.Text("use simulate run"), message.Text("choose the task “Compare”"))
 	return detail.Wording.Sprintf("%s To compare the protocols at their peaks, %v with %v.", text, comparison, advice)
