@@ -66,7 +66,9 @@ func (t *timetable) surges() (all surge.Schedule) {
 func (t *timetable) reported() (all []collect.Phase) {
 	for i := range t.phases {
 		p := &t.phases[i]
-		all = append(all, collect.Phase{Name: p.Name, Settings: p.Settings, Rate: p.Run.Rate, From: p.From, To: p.To, Thresholds: t.thresholds[i]})
+		all = append(all, collect.Phase{
+			Name: p.Name, Settings: p.Settings, Rate: p.Run.Rate, Clients: p.Run.Clients, From: p.From, To: p.To, Thresholds: t.thresholds[i],
+		})
 	}
 	return all
 }

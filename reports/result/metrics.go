@@ -103,7 +103,7 @@ var classMetrics = []Definition{
 	define("attempts_max", metric.Count, lower, "most attempts of a committed request", ofClass(func(k *Class) int64 { return k.Attempts.Max })).titled("max attempts").sampledIf(hasCommits),
 	defineTotal("aborted_attempts", lower, "number of aborted attempts", ofClass(func(k *Class) uint64 { return k.Aborted })).notInCSV(),
 	FailedMetric,
-	define(metric.ShutOut, metric.Count, lower, "closed loop: clients whose request starved and was in progress throughout the window",
+	define(metric.ShutOut, metric.Count, lower, "closed loop: clients whose request starved and was in progress throughout the window, or most of a phase",
 		ofClassIn(func(r *Result, k *Class) float64 { return float64(r.shutOut(k)) }).
 			onlyIf(func(r *Result, _ *Class) bool { return !r.LacksHistograms() })).titled("clients shut out").unless(starvedCensored).notInCSV(),
 }

@@ -26,9 +26,7 @@ func (r *Result) Outcome() outcome.Outcome {
 	case r.LateClasses() != nil:
 		o |= outcome.LateClass
 	}
-	// In a shorter run, a client that waits throughout the window may yet be served.
-	conclusive := o.Has(outcome.GrowingBacklog) || r.Requests()-r.Unfinished >= metric.ConclusiveRounds*uint64(r.Settings().Clients)
-	if conclusive && !r.Verdict.Failed() && r.shutOut(all) > 0 {
+	if !r.Verdict.Failed() && r.shutsClientsOut(o.Has(outcome.GrowingBacklog)) {
 		o |= outcome.ShutOut
 	}
 	if r.failedOf(all) > outcome.MaxFailed {
@@ -77,7 +75,7 @@ func (r *Result) onlyAges() bool {
 	slowClassAges := len(r.Classes) > 1 && slices.ContainsFunc(r.Classes, func(k Class) bool {
 		return k.hasLateUnfinished() && r.WindowNS/metric.ConclusiveRounds < k.Latency.MeanNS
 	})
-	return ageing && !arrivalsPileUp && (ended < metric.ConclusiveRounds*uint64(r.Settings().Clients) || slowClassAges)
+	return ageing && !arrivalsPileUp && (ended < metric.ConclusiveRounds*uint64(r.MostClients()) || slowClassAges)
 }
 
 func (k *Class) hasLateUnfinished() bool {

@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ type Phase struct {
 	Class
 	Settings map[string]string `json:"settings,omitempty"` // the settings that the phase gives, by name
 	Rate     float64           `json:"rate,omitempty"`     // open loop: its arrival rate, whether given or that of the run
+	Clients  int               `json:"clients"`            // its active clients, whether given or those of the run
 	FromNS   int64             `json:"from_ns"`            // when it began, counted from the start of the clients
 	ToNS     int64             `json:"to_ns"`              // when it was to end
 	WindowNS int64             `json:"window_ns"`          // the part of it that was measured; 0 if it lies within the warm-up, or was not reached
@@ -39,6 +41,15 @@ type PhaseBacklog struct {
 
 // ChangesOverTime reports whether the run has several phases. Such a run is not meant to reach a steady state.
 func (r *Result) ChangesOverTime() bool { return len(r.Phases) > 1 }
+
+// MostClients returns the number of clients, or with phases that of the phase that has the most.
+func (r *Result) MostClients() int {
+	most := 0
+	for i := range r.Phases {
+		most = max(most, r.Phases[i].Clients)
+	}
+	return cmp.Or(most, r.Settings().Clients)
+}
 
 // CombinePhaseIntervals replaces the run's confidence intervals, whose batches would take the planned changes for noise. Only
 // the throughput gets a new one, from those of the phases. It is part of the simulator's implementation.

@@ -97,21 +97,6 @@ func (r *Result) worstStarved() (share float64) {
 	return share
 }
 
-// shutOut returns the number of clients of a closed loop whose request of class k has starved, and was in progress throughout
-// the window. Each adds only one request to the starved share, however long the run is.
-func (r *Result) shutOut(k *Class) (clients uint64) {
-	if k.Starvation == nil || k.Starvation.Unfinished == 0 || r.WindowNS == 0 || r.OldestNS < r.WindowNS || r.Settings().Rate > 0 {
-		return 0
-	}
-	_, unfinished := r.Histograms(k)
-	for _, b := range unfinished {
-		if b.Max() >= r.WindowNS {
-			clients += b.Count
-		}
-	}
-	return min(clients, k.Starvation.Unfinished, uint64(r.Settings().Clients))
-}
-
 // starvedCensored reports whether the run was too short to count the starved requests of k.
 func starvedCensored(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Censored }
 

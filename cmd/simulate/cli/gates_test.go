@@ -12,6 +12,8 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 	const lifo = uniformKeys + "--protocol 2pl --ops 4 --clients 100 --mpl 8 --admission-order lifo"
 	const shortLIFO = uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --admission-order lifo --duration 400ms"
 	const aboveCapacity = uniformKeys + "--protocol 2pl --rate 2400 --duration 2s"
+	const phases = uniformKeys + "--protocol 2pl --ops 4 --phases "
+	const phasedLIFO = uniformKeys + "--protocol 2pl --ops 4 --clients 12 --mpl 4 --admission-order lifo --phases "
 	const crash = "run --protocol 2pl --distribution uniform --ops 3 --clients 4 --crash n1@500ms+60s --duration "
 	for _, c := range []struct {
 		line, gate string
@@ -23,6 +25,17 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{lifo, "shut_out=0", exitFailed, nil},
 		{lifo, "throughput>1000", exitOK, nil},
 		{lifo, "longest_wait<1h", exitFailed, nil},
+		{phasedLIFO + "a:500ms:clients=4;b:9s:clients=20", "starved<1%", exitFailed, []string{"15 of 20 clients shut out"}},
+		{phasedLIFO + "a:500ms:clients=4;b:2s", "phase:a.shut_out=0", exitOK, nil},
+		{phasedLIFO + "a:500ms:clients=4;b:2s", "shut_out=0", exitFailed, nil},
+		{phasedLIFO + "a:500ms:clients=4;b:2s", "starved<1%", exitInconclusive, []string{"lengthen the last phase"}},
+		{phasedLIFO + "a:500ms:clients=4;b:2s", "longest_wait<1h", exitInconclusive, nil},
+		{phasedLIFO + "a:1s;b:6s", "phase:b.p99<1s", exitFailed, nil},
+		// The capacity is about 3,530 requests per second.
+		{phases + "a:500ms:rate=3700", "p99<100ms", exitInconclusive, []string{"lengthen the last phase"}},
+		{phases + "a:500ms:rate=500;b:1s:rate=3700", "phase:b.p99<150ms", exitInconclusive, nil},
+		{phases + "a:500ms:rate=500;b:1s:rate=3700", "phase:a.p99<150ms", exitOK, nil},
+		{phases + "a:500ms:rate=3700;b:500ms:rate=500", "p99<150ms", exitOK, nil},
 		{shortLIFO + " --deadline 5s", "missed<0.1%", exitInconclusive, nil},
 		{uniformKeys + "--protocol 2pl --ops 3 --clients 4 --rate 2100 --max-open 20 --requests 2000", "p50<16ms", exitFailed, []string{"41% of the requests failed"}},
 		// The outage lasts 1.02 s.
@@ -81,6 +94,25 @@ func TestABiasedValueIsNoBaselineOfASummary(t *testing.T) {
 func TestAdviceOnSeedsKeepsTheMetricOfAReport(t *testing.T) {
 	runs := savedRuns(t, "run --replication quorum --protocol 2pl,to --distribution zipfian --theta 0.3,0.9 --read 0.5,0.95 --ops 3 --clients 8 --requests 1000 --seed 1..3")
 	wantOutput(t, "report "+runs+" --metric p99", exitOK, "--seed auto --metric p99 adds seeds")
+}
+
+func TestAdviceSuitsPhasesAndAutomaticSeeds(t *testing.T) {
+	const light = uniformKeys + "--protocol 2pl,occ --ops 2 --clients 2 "
+	const starving = skewed + "--protocol occ --requests 1000 "
+	for _, c := range []struct {
+		line, advice string
+		given        bool
+	}{
+		{light + "--duration 400ms", "try --clients peak", true},
+		{light + "--phases a:200ms;b:200ms", "--clients peak", false},
+		{light + "--duration 400ms --seed auto", "try --clients peak with --seed 1..5", true},
+		{starving, "--follow worst", true},
+		{starving + "--seed auto", "--follow worst", false},
+	} {
+		if out := oneLine(stdoutOf(t, strings.Fields(c.line)...)); strings.Contains(out, c.advice) != c.given {
+			t.Errorf("%s: want %q to be advised: %t\n%s", c.line, c.advice, c.given, out)
+		}
+	}
 }
 
 func TestLackOfCapacityHasOneName(t *testing.T) {

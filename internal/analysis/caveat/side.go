@@ -102,7 +102,7 @@ func (s Side) shutOut(state steady.State) List {
 	if !state.Has(outcome.ShutOut) {
 		return nil
 	}
-	c := Caveat{Kind: ShutOut, Clients: s.Runs[0].Settings().Clients}
+	c := Caveat{Kind: ShutOut, Clients: s.Runs[0].MostClients()}
 	runs := s.showing(outcome.ShutOut, &c)
 	for _, r := range runs {
 		clients, _ := r.Measure(metric.All, metric.ShutOut)

@@ -17,6 +17,7 @@ type Phase struct {
 	Name     string
 	Settings map[string]string
 	Rate     float64
+	Clients  int
 	From, To time.Duration // since the clients started
 	// Thresholds, if set, replace Config.Thresholds for the requests that arrive in the phase.
 	Thresholds []result.Threshold
@@ -148,7 +149,7 @@ func (c *Collector) phaseResults(now event.Time) (all []result.Phase) {
 	for i := range c.phases.all {
 		s := &c.phases.all[i]
 		p := result.Phase{
-			Class: c.groupResult(&s.requests, s.Name), Settings: s.Settings, Rate: s.Rate, FromNS: int64(s.From), ToNS: int64(s.To),
+			Class: c.groupResult(&s.requests, s.Name), Settings: s.Settings, Rate: s.Rate, Clients: s.Clients, FromNS: int64(s.From), ToNS: int64(s.To),
 			WindowNS: int64(max(0, min(s.To, end)-max(s.From, from))), TurnedAway: s.rejected,
 		}
 		p.OverTime, backlog = s.overTime(end, backlog, c.cfg.OpenLoop)

@@ -15,17 +15,17 @@ import (
 type censoring int
 
 const (
-	ofWaits   censoring = iota + 1 // with the ages of the unfinished requests, like the maximum latency
-	ofLosses                       // as those requests reach their deadlines, or fill the queue
-	ofOutages                      // with an outage that has not ended
-	ofDegradation
+	censoredWait   censoring = iota + 1 // with the ages of the unfinished requests, like the maximum latency
+	censoredLoss                        // as those requests reach their deadlines, or fill the queue
+	censoredOutage                      // with an outage that has not ended
+	censoredDegradation
 )
 
 var censorings = map[string]censoring{
-	"longest_wait_ns": ofWaits, "oldest_unfinished_ns": ofWaits, "age_ratio": ofWaits,
-	metric.Missed: ofLosses, metric.Failed: ofLosses, "given_up": ofLosses, "turned_away": ofLosses,
-	result.UnavailableMetric.Name: ofOutages, "longest_outage_ns": ofOutages,
-	result.DegradedMetric.Name: ofDegradation,
+	"longest_wait_ns": censoredWait, "oldest_unfinished_ns": censoredWait, "age_ratio": censoredWait,
+	metric.Missed: censoredLoss, metric.Failed: censoredLoss, "given_up": censoredLoss, "turned_away": censoredLoss,
+	result.UnavailableMetric.Name: censoredOutage, "longest_outage_ns": censoredOutage,
+	result.DegradedMetric.Name: censoredDegradation,
 }
 
 func censoringOf(m metric.Metric) censoring {
@@ -37,11 +37,13 @@ func (c censoring) bias(r *result.Result, k *result.Class) outcome.Outcome {
 	_, stuck := k.LateRequests()
 	var symptoms outcome.Outcome
 	switch {
-	case c == ofDegradation:
+	case c == censoredDegradation:
 		symptoms = outcome.Collapse | outcome.OverCapacity | outcome.NoRecovery
-	case c == ofLosses && r.Settings().Rate == 0 && !result.HasDeadlines(r): // Nothing ends a request that waits.
+	case c == censoredLoss && r.Settings().Rate == 0 && !result.HasDeadlines(r): // Nothing ends a request that waits.
 		return 0
-	case c == ofOutages:
+	case c == censoredOutage:
+	case r.ChangesOverTime() && !r.Outcome().Has(outcome.ShutOut) && shutOutShare(metric.Metric{Class: k.Name}, r) > 0:
+		return outcome.TooShort
 	case stuck > 0:
 		symptoms = outcome.FallsBehind | outcome.ShutOut | outcome.Trend | outcome.ShortWindow
 	case k.Name == metric.All: // A class with priority can keep up while another does not.
@@ -53,9 +55,12 @@ func (c censoring) bias(r *result.Result, k *result.Class) outcome.Outcome {
 	return outcome.NoRecovery
 }
 
-// isUnbounded reports whether the metric grows without bound in a run that falls behind. The others may stay within any bound
-// that they have not reached.
-func (c censoring) isUnbounded() bool { return c == 0 || c == ofWaits }
+// growsWithoutBound reports whether a biased metric exceeds every bound in a run that falls behind. The others may stay within
+// any bound that they have not reached.
+func growsWithoutBound(m metric.Metric) bool {
+	c := censoringOf(m)
+	return c == 0 || c == censoredWait
+}
 
 func endsInOutage(r *result.Result) bool {
 	return r.Availability != nil && slices.ContainsFunc(r.Availability.Outages, func(o result.Outage) bool { return o.ToNS >= r.WarmupNS+r.WindowNS })

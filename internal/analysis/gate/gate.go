@@ -9,6 +9,7 @@ package gate
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
@@ -38,16 +39,18 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
 	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
 		return Missed, 0
 	}
-	switch bias := Bias(c.Metric, r); {
-	case c.Op[0] == '>':
+	if isLowerBound := c.Op[0] == '>'; isLowerBound {
 		return Met, 0
+	}
+	bias := Bias(c.Metric, r)
+	allowsShutOutClients := bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(shutOutShare(c.Metric, r))
+	mayHoldInLongerRun := !growsWithoutBound(c.Metric) || bias.Has(EndedTooSoon) && !unfinishedRefute(c, r)
+	switch {
 	case failedRefute(c, r):
 		return Missed, outcome.FailedRequests
-	case bias == 0:
+	case bias == 0, allowsShutOutClients:
 		return Met, 0
-	case bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(shutOutShare(c.Metric, r)):
-		return Met, 0
-	case bias.Has(EndedTooSoon) && !unfinishedRefute(c, r), !censoringOf(c.Metric).isUnbounded():
+	case mayHoldInLongerRun:
 		return Inconclusive, bias
 	default:
 		return Missed, bias
@@ -98,9 +101,11 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	switch open := r.Settings().Rate > 0; {
 	case omitsClients && o.Has(outcome.ShutOut):
 		return outcome.ShutOut
+	case omitsClients && r.ChangesOverTime(): // Such a run is not tested for a steady state.
+		return outcome.TooShort
 	case unsettled == outcome.GrowingBacklog: // Hides has exempted a class that keeps up.
 		return 0
-	case open && unsettled == 0 && mayExceedCapacity(r):
+	case open && unsettled == 0 && mayExceedCapacity(r, m.Class):
 		return outcome.ShortWindow
 	case open, omitsClients, float64(stuck) > tail*float64(k.Requests()): // The queue of an open loop has no limit.
 		return unsettled
@@ -110,31 +115,39 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 }
 
 // mayExceedCapacity reports whether an open loop looks steady, but has too few requests to show that it keeps up. Its queue
-// starts empty, and takes a while to grow if the load is slightly too high.
-func mayExceedCapacity(r *result.Result) bool {
+// starts empty, and takes a while to grow if the load is slightly too high. Of several phases, only the last is cut short.
+func mayExceedCapacity(r *result.Result, class string) bool {
 	const (
 		// The utilization of the clients has a relative standard error of about 1/√n after n requests.
 		standardErrors = 4
 		// Conflicts lower the capacity as requests accumulate, which takes a chance burst of arrivals.
 		fewestContended = 1000
 	)
-	if r.Faulted() || r.Phases != nil || r.TurnedAway+r.GivenUp > 0 { // The first two vary the load, and the last sheds it.
+	if r.Faulted() || r.TurnedAway+r.GivenUp > 0 { // The first varies the load, and the second sheds it.
 		return false
 	}
-	s, ended := r.Settings(), float64(r.Requests()-r.Unfinished)
-	servers := s.Clients
+	s, k, rate := r.Settings(), r.MeasuredClass(metric.All), r.Settings().Rate
+	if r.Phases != nil {
+		last := &r.Phases[len(r.Phases)-1]
+		if isEarlier := strings.HasPrefix(class, metric.PhasePrefix) && class != metric.PhasePrefix+last.Name; isEarlier {
+			return false
+		}
+		k, rate = &last.Class, last.Rate
+	}
+	ended, servers := float64(k.Requests()-k.Unfinished), s.Clients
 	if s.MPL > 0 {
 		servers = min(servers, s.MPL)
 	}
-	service := float64(r.Latency.MeanNS) * (1 - r.Breakdown.Share(wire.PartAdmission)) / 1e9
-	utilization := s.Rate * service / float64(servers)
-	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && runset.ConflictShare(r) >= runset.Contended
+	service := float64(k.Latency.MeanNS) * (1 - k.Breakdown.Share(wire.PartAdmission)) / 1e9
+	utilization := rate * service / float64(servers)
+	isContended := !r.ChangesOverTime() && runset.ConflictShare(r) >= runset.Contended // The conflicts may be those of an earlier phase.
+	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && isContended
 }
 
 // shutOutShare returns the share of all clients that are shut out with a request of the metric's class.
 func shutOutShare(m metric.Metric, r *result.Result) float64 {
 	clients, _ := r.Measure(m.Class, metric.ShutOut)
-	return clients / float64(max(r.Settings().Clients, 1))
+	return clients / float64(max(r.MostClients(), 1))
 }
 
 // failedRefute reports whether the failed requests, together with the committed ones that exceed a bound on a percentile,

@@ -97,7 +97,7 @@ func Biased(m metric.Metric, r *result.Result, by outcome.Outcome) string {
 		return string(r.Verdict)
 	case by.Has(outcome.ShutOut|outcome.GrowingBacklog) && r.Outcome().Has(outcome.ShutOut):
 		clients, _ := r.Measure(metric.All, metric.ShutOut)
-		return units.Count(uint64(clients)) + " of " + units.Plural(r.Settings().Clients, "client") + " shut out"
+		return units.Count(uint64(clients)) + " of " + units.Plural(r.MostClients(), "client") + " shut out"
 	case by.Has(outcome.MostlyLate):
 		return late(metric.All)
 	case by.Has(outcome.LateClass):

@@ -99,5 +99,8 @@ func longerRun(r *result.Result) string {
 	if remedy := steady.Of(r).Remedy; remedy != (note.Changes{}) {
 		return remedy.Advise("use").String()
 	}
+	if r.Phases != nil {
+		return "lengthen the last phase, or add a calm one"
+	}
 	return "run for longer"
 }
