@@ -19,8 +19,9 @@ func TestBiasedValueDoesNotWin(t *testing.T) {
 				runs = append(runs, r)
 			}
 		}
-		if got := rank.Compare(rank.ByP99, runs).Configurations[0].Standing().Best(); got != want {
-			t.Errorf("with %d%% given up, the best is %q, want %q", percent, got, want)
+		s := rank.Compare(rank.ByP99, runs).Configurations[0].Standing()
+		if s.Best() != want || (s.Verdict() == rank.Incomparable) != (want == "") {
+			t.Errorf("with %d%% given up, the best is %q with the verdict %s, want %q", percent, s.Best(), s.Verdict(), want)
 		}
 	}
 }

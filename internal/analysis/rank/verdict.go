@@ -3,6 +3,7 @@ package rank
 import (
 	"slices"
 
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 )
 
@@ -14,7 +15,7 @@ const (
 	Won           Verdict = "winner"          // one variant beats all others
 	Tied          Verdict = "tie"             // the best value is only negligibly ahead of the next
 	TooLittleData Verdict = "too-little-data" // it is further ahead, but not significantly, or it cannot be tested
-	Incomparable  Verdict = "not-comparable"  // there are no two valid values, or the best comes from other work
+	Incomparable  Verdict = "not-comparable"  // there are no two valid values, or the best is biased or comes from other work
 )
 
 // Verdict says whether the configuration has a winner and, if not, whether more data could give it one.
@@ -26,6 +27,8 @@ func (s Standing) Verdict() Verdict {
 		return Incomparable
 	case s.Tied() != nil:
 		return Tied
+	case s.Contenders()[0].FlatteredBy()&^gate.EndedTooSoon != 0: // More data would have the same bias.
+		return Incomparable
 	default:
 		return TooLittleData
 	}

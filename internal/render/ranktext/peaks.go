@@ -18,7 +18,7 @@ func LatencyBound(c *rank.Comparison, wording message.Renderer) string {
 	}
 	advice := prose.Unbroken(wording.Render(message.SettingValue("clients", result.PeakLoad)))
 	if c.Results[0].AutoSeeds { // The search needs to know its seeds.
-		advice += " with " + prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
+		advice += " with " + prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5"))) + " in place of auto"
 	}
 	return "At this load the ranking" + where + " reflects latency; try " + advice
 }
