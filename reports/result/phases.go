@@ -27,6 +27,9 @@ type Phase struct {
 	Goodput    *float64 `json:"goodput,omitempty"` // with deadlines: those of them that were in time
 	TurnedAway uint64   `json:"turned_away"`       // open loop: the arrivals rejected at the --max-open limit
 
+	// ShutOut has the number of clients of a closed loop that the phase has shut out, by the class of their request.
+	ShutOut map[string]uint64 `json:"shut_out,omitempty"`
+
 	Backlog  *PhaseBacklog `json:"backlog,omitempty"` // open loop: the backlog that grew during the phase, if one did
 	OverTime OverTime      `json:"over_time"`         // the time series from its beginning, including any warm-up
 }

@@ -1,63 +1,71 @@
 package result
 
-import "interleave/internal/analysis/metric"
+import (
+	"slices"
 
-// This file counts the clients of a closed loop that are never served. Each adds only one request to the starved share, however
-// long the run is.
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+)
 
-// fewestPhaseRounds is the number of requests per client from which a phase can shut a client out. In a shorter one, an ordinary
-// starved request may last the whole phase.
-const fewestPhaseRounds = 50
+// This file counts the clients of a closed loop that are not served. Each adds only one request to the starved share, however
+// long it waits.
 
-// shutOut returns the number of clients whose request of class k has starved, and was in progress throughout the window or since
-// early in a phase. For a phase, it does not matter in which phase the request arrived.
+// shutOut returns the number of clients that are shut out with a request of class k, in the window or in the worst phase. For a
+// phase, it does not matter when the request arrived.
 func (r *Result) shutOut(k *Class) uint64 {
-	last := r.phaseOf(k.Name)
-	if last != nil {
-		k = r.whole()
+	if p := r.phaseOf(k.Name); p != nil {
+		return max(r.neverServed(r.whole()), r.shutOutIn(p, metric.All))
 	}
-	return r.starvedFor(k, r.shutOutAge(last, fewestPhaseRounds))
+	clients := r.neverServed(k)
+	for i := range r.Phases {
+		clients = max(clients, r.shutOutIn(&r.Phases[i], k.Name))
+	}
+	return clients
 }
 
-// shutsClientsOut reports whether the run is long enough to show that the clients which are shut out will not be served.
-func (r *Result) shutsClientsOut(backlogGrows bool) bool {
-	all := r.whole()
-	if backlogGrows {
-		return r.shutOut(all) > 0
+// ShutOutShare returns the share of the clients that are shut out with a request of a class. Phases count by their length. It is
+// part of the simulator's implementation.
+func (r *Result) ShutOutShare(class string) float64 {
+	k := r.MeasuredClass(class)
+	if k == nil || r.LacksHistograms() {
+		return 0
 	}
-	isLong := r.Requests()-r.Unfinished >= metric.ConclusiveRounds*uint64(r.MostClients())
-	return isLong && r.starvedFor(all, r.shutOutAge(nil, metric.ConclusiveRounds)) > 0
-}
-
-// shutOutAge returns the age at the end of the run from which a request keeps its client shut out. It is the length of the window,
-// or else the time since the first quarter of the latest phase that has the given requests per client. That quarter is like a
-// warm-up, in which the phase's load builds up. If last is not nil, the phases after it do not count.
-func (r *Result) shutOutAge(last *Phase, rounds uint64) int64 {
-	age := r.WindowNS
-	if !r.ChangesOverTime() {
-		return age
+	if p := r.phaseOf(class); p != nil {
+		return min(1, stats.Ratio(r.shutOut(k), p.Clients))
 	}
-	since := r.WindowNS // the time from the beginning of the phase's window to the end of the run
+	var ofPhases float64
 	for i := range r.Phases {
 		p := &r.Phases[i]
-		if p.WindowNS > 0 && p.Committed >= rounds*uint64(max(p.Clients, 1)) {
-			age = since - p.WindowNS/4
-		}
-		if since -= p.WindowNS; p == last {
-			break
-		}
+		ofPhases += float64(stats.Ratio(r.shutOutIn(p, class), p.Clients) * stats.Ratio(p.WindowNS, r.WindowNS))
 	}
-	return age
+	return max(ofPhases, stats.Ratio(r.neverServed(k), r.MostClients()))
 }
 
-// starvedFor returns the number of clients whose unfinished request of class k has starved, and has at least the given age.
-func (r *Result) starvedFor(k *Class, age int64) (clients uint64) {
-	if k.Starvation == nil || k.Starvation.Unfinished == 0 || age == 0 || r.OldestNS < age || r.Settings().Rate > 0 {
+// shutsClientsOut reports whether some clients are shut out, and the run is long enough to show that this is not by chance.
+func (r *Result) shutsClientsOut(backlogGrows bool) bool {
+	isConclusive := backlogGrows || r.Requests()-r.Unfinished >= metric.ConclusiveRounds*uint64(r.MostClients())
+	return isConclusive && r.neverServed(r.whole()) > 0 || slices.ContainsFunc(r.Phases, func(p Phase) bool { return len(p.ShutOut) > 0 })
+}
+
+// shutOutIn returns the number of clients that a phase has shut out with a request of a class. Any other group of requests may
+// include them all.
+func (r *Result) shutOutIn(p *Phase, class string) (clients uint64) {
+	for name, n := range p.ShutOut { // order: a sum
+		if name == class || class == metric.All || r.Class(class) == nil {
+			clients += n
+		}
+	}
+	return min(clients, uint64(p.Clients))
+}
+
+// neverServed returns the number of clients whose request of class k has starved, and was in progress throughout the window.
+func (r *Result) neverServed(k *Class) (clients uint64) {
+	if k.Starvation == nil || k.Starvation.Unfinished == 0 || r.WindowNS == 0 || r.OldestNS < r.WindowNS || r.Settings().Rate > 0 {
 		return 0
 	}
 	_, unfinished := r.Histograms(k)
 	for _, b := range unfinished {
-		if b.Max() >= age {
+		if b.Max() >= r.WindowNS {
 			clients += b.Count
 		}
 	}

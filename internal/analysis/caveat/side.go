@@ -109,6 +109,14 @@ func (s Side) shutOut(state steady.State) List {
 		c.Value += clients / float64(len(runs))
 	}
 	c.Detail = runset.StarvationCause(groupIn(runs[0], ""))
+	most, _ := runs[0].Measure(metric.All, metric.ShutOut)
+	for i := range runs[0].Phases {
+		p := &runs[0].Phases[i]
+		if clients, _ := runs[0].Measure(metric.PhasePrefix+p.Name, metric.ShutOut); clients == most && p.ShutOut != nil {
+			c.Group, c.Clients = metric.PhasePrefix+p.Name, p.Clients
+			break
+		}
+	}
 	return List{c}
 }
 

@@ -39,6 +39,7 @@ type phaseStats struct {
 	requests classStats // of those that arrived in the phase
 	// These count what happened during the measured part of the phase.
 	commits, timely, rejected uint64
+	unserved                  map[string]uint64 // by class; see phases.starved
 
 	step  time.Duration
 	steps []phaseStep
@@ -150,7 +151,7 @@ func (c *Collector) phaseResults(now event.Time) (all []result.Phase) {
 		s := &c.phases.all[i]
 		p := result.Phase{
 			Class: c.groupResult(&s.requests, s.Name), Settings: s.Settings, Rate: s.Rate, Clients: s.Clients, FromNS: int64(s.From), ToNS: int64(s.To),
-			WindowNS: int64(max(0, min(s.To, end)-max(s.From, from))), TurnedAway: s.rejected,
+			WindowNS: int64(max(0, min(s.To, end)-max(s.From, from))), TurnedAway: s.rejected, ShutOut: s.shutOut(),
 		}
 		p.OverTime, backlog = s.overTime(end, backlog, c.cfg.OpenLoop)
 		p.Throughput = result.Interval{Mean: 1e9 * stats.Ratio(s.commits, p.WindowNS), Half: s.throughputHalf(from, end)}

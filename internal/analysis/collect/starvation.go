@@ -79,6 +79,9 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
 		one.Unfinished, one.SlowestNS = one.LateUnfinished, int64(s.age)
 		c.slowest.offer(*s)
+		if !c.cfg.OpenLoop {
+			c.phases.starved(s, c.cfg.Classes[s.class])
+		}
 	}
 	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client), locality, c.phases.of(s.arrival)} {
 		if group == nil {

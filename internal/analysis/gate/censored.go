@@ -42,12 +42,10 @@ func (c censoring) bias(r *result.Result, k *result.Class) outcome.Outcome {
 	case c == censoredLoss && r.Settings().Rate == 0 && !result.HasDeadlines(r): // Nothing ends a request that waits.
 		return 0
 	case c == censoredOutage:
-	case r.ChangesOverTime() && !r.Outcome().Has(outcome.ShutOut) && shutOutShare(metric.Metric{Class: k.Name}, r) > 0:
-		return outcome.TooShort
 	case stuck > 0:
 		symptoms = outcome.FallsBehind | outcome.ShutOut | outcome.Trend | outcome.ShortWindow
 	case k.Name == metric.All: // A class with priority can keep up while another does not.
-		symptoms = outcome.FallsBehind | outcome.ShutOut
+		symptoms = outcome.FallsBehind
 	}
 	if symptom := (r.Outcome() & symptoms).Cause(); symptom != 0 || !endsInOutage(r) {
 		return symptom

@@ -43,7 +43,7 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
 		return Met, 0
 	}
 	bias := Bias(c.Metric, r)
-	allowsShutOutClients := bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(shutOutShare(c.Metric, r))
+	allowsShutOutClients := bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(r.ShutOutShare(c.Metric.Class))
 	mayHoldInLongerRun := !growsWithoutBound(c.Metric) || bias.Has(EndedTooSoon) && !unfinishedRefute(c, r)
 	switch {
 	case failedRefute(c, r):
@@ -92,7 +92,7 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 		return hidden
 	}
 	// A client that is shut out would have sent its share of the requests.
-	omitsClients := shutOutShare(m, r) > tail
+	omitsClients := r.ShutOutShare(m.Class) > tail
 	_, stuck := k.LateRequests()
 	if _, isPercentile := metric.ParsePercentile(m.Name); !isPercentile {
 		tail = 0 // One request can raise a mean or a maximum without bound, and its client adds no further victims.
@@ -101,8 +101,6 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	switch open := r.Settings().Rate > 0; {
 	case omitsClients && o.Has(outcome.ShutOut):
 		return outcome.ShutOut
-	case omitsClients && r.ChangesOverTime(): // Such a run is not tested for a steady state.
-		return outcome.TooShort
 	case unsettled == outcome.GrowingBacklog: // Hides has exempted a class that keeps up.
 		return 0
 	case open && unsettled == 0 && mayExceedCapacity(r, m.Class):
@@ -142,12 +140,6 @@ func mayExceedCapacity(r *result.Result, class string) bool {
 	utilization := rate * service / float64(servers)
 	isContended := !r.ChangesOverTime() && runset.ConflictShare(r) >= runset.Contended // The conflicts may be those of an earlier phase.
 	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && isContended
-}
-
-// shutOutShare returns the share of all clients that are shut out with a request of the metric's class.
-func shutOutShare(m metric.Metric, r *result.Result) float64 {
-	clients, _ := r.Measure(m.Class, metric.ShutOut)
-	return clients / float64(max(r.MostClients(), 1))
 }
 
 // failedRefute reports whether the failed requests, together with the committed ones that exceed a bound on a percentile,

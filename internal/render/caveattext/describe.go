@@ -18,20 +18,21 @@ type statement struct {
 	caveat.Caveat
 	message.Renderer
 	side, rival, group string
+	underSide          string // the beginning of a sentence whose subject is not the side
 }
 
 func newStatement(c caveat.Caveat, wording message.Renderer) statement {
-	side := prose.Quoted(c.Side) + enclosed(" (", c.Scope, ")")
+	side, seeds := prose.Quoted(c.Side)+enclosed(" (", c.Scope, ")"), ""
 	if c.Affected > 0 {
-		side = onSeeds(c.Affected, c.Seeds) + side
+		seeds = onSeeds(c.Affected, c.Seeds)
 	}
-	return statement{c, wording, side, prose.Quoted(c.Rival), group(c)}
+	return statement{c, wording, seeds + side, prose.Quoted(c.Rival), group(c), seeds + "under " + side}
 }
 
 func (c statement) clients() string { return units.Plural(c.Clients, "client") }
 
 func clientLimit(c statement) string {
-	text := "under " + c.side + ", arrivals" + enclosed(" in ", c.group, "") + " wait for a free client (" + units.Share(c.Value) +
+	text := c.underSide + ", arrivals" + enclosed(" in ", c.group, "") + " wait for a free client (" + units.Share(c.Value) +
 		" of latency), so the result reflects the " + c.clients() + " as well as the protocol"
 	if c.Detail == caveat.Contended {
 		text += "; because of conflicts, more clients may not help"
@@ -51,8 +52,11 @@ func shutOut(c statement) string {
 		result.CauseBlocking: ": their requests keep waiting for locks", result.CauseRestarts: ": their requests keep aborting",
 		result.CauseOther: ": their requests wait in a queue while newer ones go first",
 	}[c.Detail]
-	return c.side + " never serves " + units.Count(uint64(math.Round(c.Value))) + " of its " + c.clients() + why +
-		". Latency leaves these requests out, and the starved share counts each only once"
+	who := units.Count(uint64(math.Round(c.Value))) + " of its " + c.clients()
+	if c.group != "" {
+		return c.side + " does not serve " + who + " in " + c.group + why + ". Latency and the starved share count each of these requests at most once"
+	}
+	return c.side + " never serves " + who + why + ". Latency leaves these requests out, and the starved share counts each only once"
 }
 
 // advantages says what a protocol gains by choosing a setting itself.
@@ -151,7 +155,7 @@ func lowerBound(c statement) string {
 }
 
 func phaseBacklog(c statement) string {
-	text := "under " + c.side + ", " + units.Count(uint64(c.Value)) + " requests pile up in " + c.group
+	text := c.underSide + ", " + units.Count(uint64(c.Value)) + " requests pile up in " + c.group
 	switch {
 	case c.Drained:
 		return text + ", and take another " + units.Time(c.LastsNS) + " to drain"

@@ -56,7 +56,7 @@ var shutOutColumn = contextColumn{[2]string{"clients", "shut out"}, 8, func(v *r
 func showsShutOut(c *rank.Comparison) bool {
 	return c.By.Metric().Name != metric.ShutOut && slices.ContainsFunc(c.Results, func(r *result.Result) bool {
 		clients, _ := shutOut.Of(r)
-		return clients > 0 && (r.Outcome().Has(outcome.ShutOut|outcome.NotSteady) || r.ChangesOverTime())
+		return clients > 0 && r.Outcome().Has(outcome.ShutOut|outcome.NotSteady)
 	})
 }
 

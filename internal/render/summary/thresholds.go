@@ -100,7 +100,7 @@ func longerRun(r *result.Result) string {
 		return remedy.Advise("use").String()
 	}
 	if r.Phases != nil {
-		return "lengthen the last phase, or add a calm one"
+		return "lengthen the last phase"
 	}
 	return "run for longer"
 }
