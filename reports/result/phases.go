@@ -45,7 +45,8 @@ type PhaseBacklog struct {
 // ChangesOverTime reports whether the run has several phases. Such a run is not meant to reach a steady state.
 func (r *Result) ChangesOverTime() bool { return len(r.Phases) > 1 }
 
-// MostClients returns the number of clients, or with phases that of the phase that has the most.
+// MostClients returns the number of clients, or with phases that of the phase that has the most. It is part of the simulator's
+// implementation.
 func (r *Result) MostClients() int {
 	most := 0
 	for i := range r.Phases {
