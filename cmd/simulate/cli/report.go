@@ -135,10 +135,11 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 	simulated := len(store.Missing(slices.DeleteFunc(slices.Clone(paths), store.IsMeasurement), all))
 	if simulated > 0 {
 		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(simulated, "run"))
-	}
-	for _, path := range paths {
-		if err := store.CheckAutoSeeds(path); err != nil && simulated == 0 {
-			cmd.env.notef("%v; it may add seeds", err)
+	} else {
+		for _, path := range paths {
+			if err := store.CheckAutoSeeds(path); err != nil {
+				cmd.env.notef("%v; it may add seeds", err)
+			}
 		}
 	}
 	var unmeasured []string

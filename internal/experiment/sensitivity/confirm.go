@@ -32,8 +32,7 @@ func (q *question) confirm() error {
 	})
 }
 
-// addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict. Most of the
-// time of an analysis goes here, because an alternative that reverses a lead often needs long runs.
+// addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict.
 func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 	stopsEarly := q.sampler.spec.StopsSearchesEarly()
 	for seeds := 1; seeds <= freshSeeds; seeds *= 2 {

@@ -30,14 +30,19 @@ func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 	return runs, err
 }
 
-// wholeLooks adds to the stored runs of a sweep with automatic seeds those that they imply, because a row gets all seeds up to
-// one of the looks. first are the runs of its spec.
-func wholeLooks(first, stored []spec.Run) []spec.Run {
-	last := map[string]int{} // by row
+// impliedRuns adds to the runs of Expand those that they imply, because a row with automatic seeds gets all seeds up to a look
+// of the sequential test.
+func impliedRuns(stored []spec.Run) []spec.Run {
+	var first []spec.Run
+	lastSeed := map[string]int{} // by row
 	for _, r := range stored {
-		last[seeds.Key(r)] = max(last[seeds.Key(r)], rank.NextSeeds(int(r.Seed)-1))
+		if r.Seed <= rank.FirstSeeds {
+			first = append(first, r)
+		}
+		row := seeds.Key(r)
+		lastSeed[row] = max(lastSeed[row], rank.NextSeeds(int(r.Seed)-1))
 	}
-	return slices.DeleteFunc(seeds.Possible(first), func(r spec.Run) bool { return int(r.Seed) > last[seeds.Key(r)] })
+	return slices.DeleteFunc(seeds.Possible(first), func(r spec.Run) bool { return int(r.Seed) > lastSeed[seeds.Key(r)] })
 }
 
 // Settle replaces the possible runs of a sweep with automatic seeds by those that it has chosen. An earlier sweep may have stored

@@ -169,8 +169,7 @@ func plannedIn(dir string) []spec.Run {
 		return nil
 	}
 	if s.HasAutoSeeds() {
-		first, _ := s.Expand() // It has just succeeded.
-		return wholeLooks(first, runs)
+		return impliedRuns(runs)
 	}
 	return runs
 }

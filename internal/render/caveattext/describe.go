@@ -18,7 +18,7 @@ type statement struct {
 	caveat.Caveat
 	message.Renderer
 	side, rival, group string
-	underSide          string // the beginning of a sentence whose subject is not the side
+	leadIn             string // such as "under 2pl", for a sentence whose subject is not the side
 }
 
 func newStatement(c caveat.Caveat, wording message.Renderer) statement {
@@ -32,7 +32,7 @@ func newStatement(c caveat.Caveat, wording message.Renderer) statement {
 func (c statement) clients() string { return units.Plural(c.Clients, "client") }
 
 func clientLimit(c statement) string {
-	text := c.underSide + ", arrivals" + enclosed(" in ", c.group, "") + " wait for a free client (" + units.Share(c.Value) +
+	text := c.leadIn + ", arrivals" + enclosed(" in ", c.group, "") + " wait for a free client (" + units.Share(c.Value) +
 		" of latency), so the result reflects the " + c.clients() + " as well as the protocol"
 	if c.Detail == caveat.Contended {
 		text += "; because of conflicts, more clients may not help"
@@ -155,7 +155,7 @@ func lowerBound(c statement) string {
 }
 
 func phaseBacklog(c statement) string {
-	text := c.underSide + ", " + units.Count(uint64(c.Value)) + " requests pile up in " + c.group
+	text := c.leadIn + ", " + units.Count(uint64(c.Value)) + " requests pile up in " + c.group
 	switch {
 	case c.Drained:
 		return text + ", and take another " + units.Time(c.LastsNS) + " to drain"

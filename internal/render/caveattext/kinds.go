@@ -49,7 +49,7 @@ var table = []row{
 	}},
 	{
 		kind: caveat.NoFault, mark: "no fault", critical: true, restates: []note.Kind{note.FaultNotStarted, note.FaultWithoutEffect},
-		text: func(c statement) string { return c.underSide + ", " + c.Evidence.Text },
+		text: func(c statement) string { return c.leadIn + ", " + c.Evidence.Text },
 	},
 	{kind: caveat.NoPeak, mark: "no peak", text: noPeak},
 	{
@@ -58,7 +58,7 @@ var table = []row{
 	},
 	{kind: caveat.NeverRan, mark: "class never ran", critical: true, text: neverRan},
 	{kind: caveat.Errors, mark: "failed requests", critical: true, restates: []note.Kind{note.ScriptFailures}, text: func(c statement) string {
-		return c.underSide + ", errors ended " + units.Share(c.Value) + " of " + cmp.Or(c.group, "the requests") +
+		return c.leadIn + ", errors ended " + units.Share(c.Value) + " of " + cmp.Or(c.group, "the requests") +
 			", which the abort rate and latencies leave out" + enclosed("; first error: ", c.Evidence.Args.Detail, "")
 	}},
 	{kind: caveat.GivenUp, mark: "gave up", text: work, supersedes: []caveat.Kind{caveat.HiddenGroup}, restates: []note.Kind{note.ArrivalsRejected}},
