@@ -194,7 +194,6 @@ import "embed"
 //go:embed sim/rng/*[^_]????.go sim/rng/*[^t].go sim/rng/dist.go
 //go:embed sim/spec/*[^_]????.go sim/spec/*[^t].go sim/spec/experiments/*.yaml
 //go:embed sim/station/*[^_]????.go sim/station/*[^t].go
-//go:embed sim/stepwise/*[^_]????.go sim/stepwise/*[^t].go
 //go:embed sim/vtime/*[^_]????.go sim/vtime/*[^t].go
 //go:embed txnproto/*[^_]????.go txnproto/*[^t].go txnproto/host.go
 //go:embed txnproto/aria/*[^_]????.go txnproto/aria/*[^t].go
@@ -226,7 +225,6 @@ import "embed"
 //go:embed txnproto/polaris/*[^_]????.go txnproto/polaris/*[^t].go
 //go:embed txnproto/policy/*[^_]????.go txnproto/policy/*[^t].go
 //go:embed txnproto/protocols/*[^_]????.go txnproto/protocols/*[^t].go
-//go:embed txnproto/schedule/*[^_]????.go txnproto/schedule/*[^t].go
 //go:embed txnproto/snapshot/*[^_]????.go txnproto/snapshot/*[^t].go
 //go:embed txnproto/snapshot/internal/innodb/*[^_]????.go txnproto/snapshot/internal/innodb/*[^t].go
 //go:embed txnproto/snapshot/internal/mvcc/*[^_]????.go txnproto/snapshot/internal/mvcc/*[^t].go

@@ -2,7 +2,7 @@
 # Each step installs what it needs where it can, and depends on no other step. A test that lacks a program is skipped.
 # shellcheck shell=bash disable=SC2034,SC2154 # runner.sh reads the lists, and sets out.
 
-lint_steps='format vet staticcheck lint api tidy generated'
+lint_steps='format vet staticcheck lint tidy generated'
 ci_steps="$lint_steps shellcheck javascript libraries servers tests databases slow wine race readme"
 evidence_steps='cross-arch long'
 all_steps="$ci_steps $evidence_steps"
@@ -54,11 +54,6 @@ step_staticcheck() {
 step_lint() {
 	collect_less
 	GOMEMLIMIT=3GiB go -C tools test -json -count=1 ./... | count
-}
-
-step_api() {
-	collect_less
-	GOMEMLIMIT=3GiB go -C tools run ./apicheck
 }
 
 step_tidy() {

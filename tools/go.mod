@@ -10,7 +10,6 @@ tool (
 
 require (
 	github.com/cockroachdb/datadriven v1.0.3
-	golang.org/x/exp v0.0.0-20260824195058-e88cd73687aa
 	golang.org/x/mod v0.41.0
 	golang.org/x/tools v0.51.0
 )

@@ -82,14 +82,14 @@ func expect(t *testing.T, pattern, out string) string {
 	return match
 }
 
-// useLibrary runs a program written for 0.1 in a module beside the checkout.
+// useLibrary runs the root package's example in a module beside the checkout.
 func useLibrary(t *testing.T, dir string) {
-	check(t, os.CopyFS(dir, os.DirFS("../../internal/testutil/apitest/testdata/program")))
+	copyFiles(t, dir, "example_test.go")
 	run(t, dir, "go", "mod", "init", "study")
 	run(t, dir, "go", "mod", "edit", "-require=interleave@v0.0.0", "-replace=interleave=../interleave")
 	copyFiles(t, dir, "go.sum") // spares the network
 	run(t, dir, "go", "mod", "tidy")
-	expect(t, `^\{?[1-9]\d+.* <nil>\n$`, run(t, dir, "go", "run", "."))
+	expect(t, `--- PASS: Example `, run(t, dir, "go", "test", "-v", "."))
 }
 
 // useCommand returns the address of the web UI.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 )
 
 // comparison is a script to compare.

@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
+	"interleave/internal/course/labs"
 	"interleave/sim"
-	"interleave/sim/labs"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"

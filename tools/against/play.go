@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	here "interleave/workloads/sql"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 )
 
 // schedule is a schema with its rows, and one interleaving of statements.

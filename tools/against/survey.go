@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	here "interleave/workloads/sql"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 )
 
 func TestGeneratedSchedules(t *testing.T) {

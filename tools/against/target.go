@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/sessions"
+	"interleave/internal/course/run/sessions"
 	"interleave/txnproto"
 	here "interleave/workloads/sql"
 )

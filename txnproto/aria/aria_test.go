@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
-	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
-	"interleave/txnproto/schedule"
 )
 
 // TestCommitRule takes its expected outcomes from the conditions of commit_transactions

@@ -6,6 +6,7 @@ import (
 
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/spec"
 	"interleave/txnproto"
 )
 
@@ -29,7 +30,7 @@ func unsafeBamboos() []*txnproto.Protocol {
 // simulate runs a protocol on the real cluster, with settings written as name=value.
 func simulate(t *testing.T, protocol, settings string) *reports.Result {
 	t.Helper()
-	s := sim.NewSpec()
+	s := spec.New()
 	for _, setting := range strings.Fields("replication=quorum extend=none warmup=0s protocol=" + protocol + " " + settings) {
 		name, value, _ := strings.Cut(setting, "=")
 		if err := s.Set(name, value); err != nil {

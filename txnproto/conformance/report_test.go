@@ -10,9 +10,9 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
 	"interleave/internal/check/property"
-	"interleave/sim/stepwise"
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 	"interleave/txnproto"
-	"interleave/txnproto/schedule"
 	"interleave/txnproto/waitlist"
 )
 

@@ -5,15 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/course/run/stepwise"
+	"interleave/internal/course/schedule"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
-	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
-	"interleave/txnproto/schedule"
 )
 
 func TestConformance(t *testing.T) { conformance.Run(t, "maat") }

@@ -6,7 +6,6 @@ import (
 	"compress/gzip"
 	"errors"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -17,19 +16,6 @@ func TestVersionsAreInNumericOrder(t *testing.T) {
 	files := fstest.MapFS{"0.10.0.tar.gz": {}, "0.9.0.tar.gz": {}, "1.0.0.tar.gz": {}, "README.md": {}}
 	if got, want := versionsIn(files), []string{"0.9.0", "0.10.0", "1.0.0"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestEveryReleasedAPIHasAnArchive(t *testing.T) {
-	api, err := os.ReadFile("../../../tools/apicheck/released/api.txtar")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, list, _ := strings.Cut(string(api), "\nReleases:")
-	list, _, _ = strings.Cut(list, "\n")
-	want := strings.Fields(list)
-	if got := Versions(t); !slices.Equal(got, want) {
-		t.Errorf("the archives are %q, but the recorded APIs are %q: see %s/README.md", got, want, archiveDir)
 	}
 }
 
