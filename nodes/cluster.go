@@ -117,7 +117,7 @@ func (c *Cluster) SetReplication(r Replication) { c.repl = r }
 
 // SetClients gives the cluster its clients.
 func (c *Cluster) SetClients(cl Clients) {
-	c.clients = c.cfg.overrideTimestamps(cl)
+	c.clients = cl
 	c.shared.SetClients(c.clients)
 	if c.cfg.ReadPath == ReadFollower {
 		c.followerReads, c.shared.OldestSnapshot = &followerReads{c: c, clients: cl.(snapshotClients)}, 1

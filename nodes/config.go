@@ -126,15 +126,6 @@ type Config struct {
 	InOrder     bool            // transactions run where their rows are; see commit.Executor
 	// NodeClock returns a node's clock for the commit protocol; nil: nodes have no clocks.
 	NodeClock func(txnproto.NodeID) commit.LocalClock
-
-	// NewestTS, NewTS and OldestTS, if set, replace the methods of Clients.
-	//
-	// Deprecated: Implement them in the argument of SetClients.
-	NewestTS, NewTS, OldestTS func() txnproto.Timestamp
-	// OneTable was a performance hint that never affected results.
-	//
-	// Deprecated: It is ignored; followers of a quorum no longer store rows.
-	OneTable bool
 }
 
 const defaultGCInterval = time.Millisecond

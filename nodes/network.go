@@ -90,7 +90,6 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
-	m.ReadDeprecated()
 	if needsTerm(m) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.serving[m.Shard].term) // of the leader that the client has just looked up
 	}
@@ -180,6 +179,5 @@ func (c *Cluster) deliver(i uint64) {
 	if m.Kind == wire.MsgKeepaliveReply && c.awaitsClientCPU(m) {
 		m.Busy = true
 	}
-	m.WriteDeprecated()
 	c.clients.Deliver(m)
 }

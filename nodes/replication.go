@@ -83,10 +83,6 @@ type ReplicationStats struct {
 	Leaderless time.Duration // summed over shards
 	Snapshots  uint64
 	Waits      LogWaits
-	// Suspect counts raft steps whose outcome may depend on goroutine preemption.
-	//
-	// Deprecated: It is always 0, because no outcome does.
-	Suspect uint64
 }
 
 // LogWaits says for how long log entries have waited for each limit of the log. The times are in nanoseconds, summed

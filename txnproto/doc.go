@@ -36,7 +36,6 @@
 //	SQL           SQLFlags, Strength, NamedLock, DatabaseLock, Level, and most fields of Op
 //	sequencing    Place, Claim, Batch, Runner, Sharding, ShardLog, Logger
 //	hosts, tools  Protocols, ProtocolNamed, NewParams, Reasons, Counters, Answer's methods
-//	deprecated    Verdict, Message, and the Part, Msg, End, Retry and From constants
 //
 // # Life of a transaction
 //

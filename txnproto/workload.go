@@ -48,9 +48,6 @@ func HoldsAtStart(w Workload, k Key) bool {
 		next, ok := s.From(k)
 		return ok && next == k
 	}
-	if a, ok := w.(absenter); ok {
-		return !a.Absent(k)
-	}
 	return true
 }
 

@@ -35,11 +35,6 @@ type Zone int32
 // Kind is the type of a message, by which traffic is counted. It is an index into Config.Kinds.
 type Kind uint8
 
-// MaxKinds was the limit on kinds of messages.
-//
-// Deprecated: Every value of Kind can be used.
-const MaxKinds = 32
-
 const numKinds = 1 << 8
 
 // Config describes a network.

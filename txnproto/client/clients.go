@@ -269,7 +269,6 @@ func (c *Clients) meanLatency() time.Duration {
 
 // Deliver handles a message that has reached its client, and frees it.
 func (c *Clients) Deliver(m *wire.Message) {
-	m.ReadDeprecated()
 	c.sessions[m.Tx.Client].router.receive(m)
 	c.pool.Free(m)
 }

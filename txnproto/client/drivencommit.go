@@ -186,7 +186,6 @@ func (d *drivenCommit) SendOutOfBand(out commit.Message) {
 		out.Tx, out.OutOfBand = s.tx, true
 		commitwire.Pack(m, &out)
 		m.From = commit.Client
-		m.WriteDeprecated()
 		if w := s.c.cfg.Watcher; w != nil && d.MayFail() && d.active() {
 			w.Sent(m, s.now(), event.Never)
 		}

@@ -112,14 +112,12 @@ func (r *router) send(m *wire.Message) event.Time {
 	if s.detector != nil && !s.detector.address(m) {
 		return event.Never
 	}
-	m.WriteDeprecated()
 	return s.c.cluster.FromClient(s.id, m)
 }
 
 // sendWatched sends m and reports a copy of it to Config.Watcher. It is separate from router.call because the copy
 // escapes to the heap.
 func (r *router) sendWatched(m *wire.Message) event.Time {
-	m.WriteDeprecated()
 	sent := *m
 	at := r.send(m)
 	r.s.c.cfg.Watcher.Sent(&sent, r.sentAt, at)
@@ -149,7 +147,6 @@ func (r *router) callOracle() {
 func (r *router) sendToOracle() {
 	c := r.s.c
 	m := r.newMessage(wire.MsgTimestamp, -1, r.oracle)
-	m.WriteDeprecated()
 	r.oracle = topology.EveryMember
 	if c.cfg.Stamping.OracleMayFail {
 		m.Series = rng.Hash(uint64(r.s.tx.ID), uint64(r.opSeq)) // so that a busy oracle does not also serve the repetitions

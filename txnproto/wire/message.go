@@ -117,15 +117,6 @@ type Message struct {
 	Flight   time.Duration
 	Departed event.Time
 
-	// Met holds one of three timestamps, depending on Kind.
-	//
-	// Deprecated: Use ReadsAt, MaxSeenTS or PrepareTS.
-	Met txnproto.Timestamp
-	// Coord is -1 in a client's MsgTimestamp. In a keepalive, Coord has the value of Extra.Hop.
-	//
-	// Deprecated: Use Hop. A MsgTimestamp that is passed to client.Cluster.AskOracle is always a client's.
-	Coord int32
-
 	index  uint32 // the message's index in its Pool
 	*Extra        // never nil in a message from a Pool
 }
@@ -203,8 +194,6 @@ type Extra struct {
 	// a repetition while an earlier one is still queued; see commit.Message.Series. Keepalives and probes also set
 	// Series.
 	Series uint64
-
-	written deprecatedValues // the values that the latest WriteDeprecated has set
 }
 
 // Participant is an attempt's branch at one shard, as its client knows it.

@@ -49,7 +49,7 @@ func (p *Pool) Free(m *Message) {
 // time. A field that a plain message needs belongs in Message. Builds with the race detector check this invariant.
 func (m *Message) isPlain() bool {
 	single := m.Kind <= MsgReply && !m.Several && m.Op.Kind != txnproto.Sequence
-	annotated := m.LockPoint || m.Annotated || m.Met != 0
+	annotated := m.LockPoint || m.Annotated
 	failed := m.Reason != txnproto.NoReason || m.Redirect
 	return single && !annotated && !failed
 }
@@ -94,7 +94,6 @@ func (x *Extra) reset() {
 	x.Control.Txns, x.Execution = txns, 0
 	x.Hop, x.Target, x.Leader, x.Query, x.Commits = HopDirect, 0, Leader{}, 0, 0
 	x.Term, x.Link, x.Series = 0, Link{}, 0
-	x.written = deprecatedValues{}
 }
 
 // Clone returns a copy of m, for retransmission and duplication. The copy shares only the immutable Payload with m.

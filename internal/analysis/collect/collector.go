@@ -46,15 +46,6 @@ type Config struct {
 	Trace func(line []byte)
 	// Accountable, if set, reports whether a request with client.RequestRecord.Unaccounted time now fails the run.
 	Accountable func() bool
-
-	// Finite used to configure the check of Little's law. It never affected a measurement.
-	//
-	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
-	Finite bool
-	// Think used to be the mean think time for the check of Little's law.
-	//
-	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
-	Think time.Duration
 }
 
 // ClockRange is a range of clock offsets from true time. A negative offset is behind.

@@ -13,22 +13,19 @@ import (
 type readChecker struct {
 	*reporter
 	versions *versionChecker
-	sparse   txnproto.Sparse // nil: the initial keys have no long gaps
+	sparse   txnproto.Sparse // nil: every key below bound is initial
 	bound    txnproto.Key    // all initial keys are below it
-	dense    bool            // and all keys below it are initial
 }
 
 func newReadChecker(r *reporter, versions *versionChecker) readChecker {
 	c := readChecker{reporter: r, versions: versions, bound: txnproto.Key(r.Workload.InitialKeys())}
 	c.sparse, _ = r.Workload.(txnproto.Sparse)
-	_, hasAbsent := r.Workload.(interface{ Absent(txnproto.Key) bool }) // the deprecated form of Sparse
-	c.dense = c.sparse == nil && !hasAbsent
 	return c
 }
 
 // initial returns the content of k at version 0.
 func (c *readChecker) initial(k txnproto.Key) content {
-	if k >= c.bound || !c.dense && !txnproto.HoldsAtStart(c.Workload, k) {
+	if k >= c.bound || c.sparse != nil && !txnproto.HoldsAtStart(c.Workload, k) {
 		return content{}
 	}
 	return content{c.Workload.Initial(k), true}

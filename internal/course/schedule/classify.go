@@ -30,10 +30,6 @@ type Classification struct {
 	Anomalies  []Anomaly   `json:"anomalies"`              // the anomalies that occur
 	Final      []ItemValue `json:"final_values,omitempty"` // the values at the end
 	Notes      []string    `json:"notes"`                  // remarks on how the schedule was read
-	// Verdicts is the same slice as Findings, under its 0.1 name.
-	//
-	// Deprecated: Use Findings.
-	Verdicts []Finding `json:"verdicts"` // a deprecated copy of "findings"
 }
 
 // TxnStatus is a transaction and how it ended.
@@ -80,7 +76,6 @@ func Classify(s *Schedule, opt Options) *Classification {
 		c.Findings[v.Class] = v
 	}
 	c.Findings[FinalStateSerializable] = c.finalState(a)
-	c.Verdicts = c.Findings
 	found, cut := a.anomalies(&c.Graph)
 	c.Anomalies = append(c.Anomalies, found...)
 	var notes []string

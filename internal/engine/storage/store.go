@@ -53,10 +53,7 @@ type Store struct {
 
 // NewStore returns the shard's store in its initial state.
 func NewStore(shard txnproto.ShardID, place Placement, base txnproto.Workload, v txnproto.Versioning) *Store {
-	sparse, ok := base.(txnproto.Sparse)
-	if !ok {
-		sparse = legacySparse(base)
-	}
+	sparse, _ := base.(txnproto.Sparse)
 	initial := txnproto.Key(base.InitialKeys())
 	return &Store{
 		shard: shard, place: place, base: base, sparse: sparse, versioning: v, initial: initial,
@@ -110,9 +107,6 @@ func (s *Store) initialRow(k txnproto.Key) txnproto.Row {
 func (s *Store) hasInitial(k txnproto.Key) bool {
 	if k >= s.initial || s.sparse == nil {
 		return k < s.initial
-	}
-	if a, ok := s.sparse.(absentKeys); ok {
-		return !a.Absent(k) // From would walk the whole gap
 	}
 	next, ok := s.sparse.From(k)
 	return ok && next == k

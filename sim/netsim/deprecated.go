@@ -1,6 +1,0 @@
-package netsim
-
-// Message is the 0.1 name of [Parcel].
-//
-// Deprecated: Use [Parcel].
-type Message = Parcel
