@@ -172,6 +172,8 @@ var releases = []release{{
 	mergesIdleRuns: true,
 }, {
 	version: "0.11.0",
+}, {
+	version: "0.12.0",
 }}
 
 const (

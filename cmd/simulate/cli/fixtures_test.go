@@ -159,7 +159,11 @@ func TestStoredMeasurementProcedures(t *testing.T) {
 		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
 			t.Errorf("the slices have the windows %v, want four", windows)
 		}
-		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "results unchanged")
+		files := "results unchanged" // This build renders them differently.
+		if semver.Compare(filepath.Dir(finished), "0.11.0") >= 0 {
+			files = "7 files regenerated: identical contents"
+		}
+		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", files)
 
 		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
 		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")

@@ -156,6 +156,7 @@ param:
 # Workload
 #workload: ycsb # workload to run (see: simulate list workloads)
 workload-param:
+#  hot-offset: "0"
 #  op-think: "0s"
 #  order: drawn
 #  remote: 1
@@ -257,7 +258,7 @@ workload-param:
 #run-length: single # size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)
 #stopping-rule: v2 # the rule that chooses automatic lengths and tests for steady state: v2, or v1, the default with collapse-guard and up to version 0.8
 #max-virtual-time: 1h # limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound
-#seed: 1 # random seed; the same spec and seed reproduce a run exactly
+#seed: 1 # random seed; the same spec and seed reproduce a run exactly; auto starts with 3 seeds, and uses up to 24 where the winner is open
 #starvation-rule: overtaken # which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after and up to version 0.8
 #starvation-attempts: 10 # attempts above which a request counts in the metric starved_by_attempts
 #check: true # check the history against the isolation level that the protocol guarantees
