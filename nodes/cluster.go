@@ -98,7 +98,7 @@ func NewCluster(cfg Config) *Cluster {
 }
 
 // storeOf returns the rows of a shard at its leader, or nil.
-func (c *Cluster) storeOf(s txnproto.ShardID) *Store {
+func (c *Cluster) storeOf(s txnproto.ShardID) *storage.Store {
 	if l := c.serving[s]; l != nil {
 		return l.machine.Store
 	}
@@ -258,11 +258,11 @@ func (c *Cluster) Leader(s txnproto.ShardID) (txnproto.NodeID, bool) {
 func (c *Cluster) Pool() *wire.Pool { return &c.pool }
 
 // Release takes back an entry that every replica has applied.
-func (c *Cluster) Release(e *Entry) { c.shared.Release(e) }
+func (c *Cluster) Release(e *shardlog.Entry) { c.shared.Release(e) }
 
 // Machine implements ReplicationHost.
 func (c *Cluster) Machine(s txnproto.ShardID, n txnproto.NodeID) StateMachine {
-	m := shardlog.NewMachine(NewStore(c.cfg.firstCopy(s), c.cfg.Placement, c.cfg.Workload, c.cfg.Protocol.Versioning))
+	m := shardlog.NewMachine(storage.NewStore(c.cfg.firstCopy(s), c.cfg.Placement, c.cfg.Workload, c.cfg.Protocol.Versioning))
 	c.machines[s][n] = m
 	return m
 }
@@ -274,11 +274,11 @@ func (c *Cluster) Applied(a Applied) {
 		e := a.Entry
 		installs := false
 		switch e.Kind {
-		case EntryCommit, EntryCommitAll, EntryInstall, EntryRan:
+		case shardlog.EntryCommit, shardlog.EntryCommitAll, shardlog.EntryInstall, shardlog.EntryRan:
 			installs = true
-		case EntryFinish:
+		case shardlog.EntryFinish:
 			installs = e.Outcome == txnproto.Committed
-		case EntryNoop, EntryBatch, EntryPrepare, shardlog.EntryKeep, shardlog.EntryClose:
+		case shardlog.EntryNoop, shardlog.EntryBatch, shardlog.EntryPrepare, shardlog.EntryKeep, shardlog.EntryClose:
 		default:
 			panic("nodes: unknown entry kind")
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/engine/storage"
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/sim/event"
@@ -158,12 +159,12 @@ func newStepped(t *testing.T, p *txnproto.Protocol, shards int) *stepped {
 	short := rng.Constant(100 * time.Nanosecond)
 	net, err := netsim.New(w.loop, 1, netsim.Config{
 		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
-		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: wire.MsgKindNames[:], NeverCut: true,
+		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: wire.KindNames(), NeverCut: true,
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	place, err := nodes.NewPlacement("hash", shards, steppedKeys)
+	place, err := storage.NewPlacement("hash", shards, steppedKeys)
 	if err != nil {
 		t.Fatal(err)
 	}

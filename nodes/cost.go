@@ -27,11 +27,11 @@ import (
 // See reception.go for the cost of sending and receiving, and cpuAccount in internal/host for that of controllers.
 type costModel struct {
 	cfg           *Config
-	valueBytes    int                           // of the workload's rows
-	classCPUOp    []rng.Dist                    // by class; see cpuOp
-	classesDiffer bool                          // a class has its own; see host.Config.ChargeInstalls
-	serviceKey    uint64                        // see serviceDraw
-	storeOf       func(txnproto.ShardID) *Store // at its leader, or nil
+	valueBytes    int                                   // of the workload's rows
+	classCPUOp    []rng.Dist                            // by class; see cpuOp
+	classesDiffer bool                                  // a class has its own; see host.Config.ChargeInstalls
+	serviceKey    uint64                                // see serviceDraw
+	storeOf       func(txnproto.ShardID) *storage.Store // at its leader, or nil
 	workOf        func(txnproto.NodeID) *Work
 	gaveDiscount  bool // see discounted
 }

@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/host"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -85,7 +86,7 @@ func (l *leadership) ServeAt(at event.Time, m *wire.Message) {
 	l.c.loop.At(at, l.c.events.granted, m.Index())
 }
 
-func (l *leadership) Propose(e *Entry) {
+func (l *leadership) Propose(e *shardlog.Entry) {
 	if t := l.c.net.tracer; t != nil {
 		t.onPropose(l, e)
 	}

@@ -5,7 +5,6 @@ import (
 	"interleave/internal/engine/servicenode"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
-	"interleave/sim/station"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
@@ -73,12 +72,4 @@ func (o *oracle) Receive(m *commit.Message) {
 func (c *Cluster) AskOracle(client txnproto.ClientID, m *wire.Message) {
 	m.From, m.Shard, m.Node = commit.Client, c.oracle.address, c.oracle.route(m.Node)
 	c.net.toNode(m, c.net.sites[client], 0)
-}
-
-// Oracle returns the CPU of the oracle's first machine, or nil if there is no oracle.
-func (c *Cluster) Oracle() *station.CPU {
-	if c.oracle == nil {
-		return nil
-	}
-	return c.oracle.hw.CPU
 }

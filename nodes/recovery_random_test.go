@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/testutil/suite"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -74,7 +75,7 @@ func runCrashes(t *testing.T, seed uint64, p *txnproto.Protocol) *world {
 	}
 	w := newWorld(t, s)
 	chaos := rng.Seed(seed).Stream("test/chaos")
-	w.script.survives = func(txnproto.ShardID, *Entry) bool { return chaos.Uint64n(2) == 0 }
+	w.script.survives = func(txnproto.ShardID, *shardlog.Entry) bool { return chaos.Uint64n(2) == 0 }
 	w.bank.think = time.Duration(chaos.Uint64n(3)) * time.Millisecond
 	usual := w.script.commitDelay
 	if slowLog {

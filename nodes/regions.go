@@ -37,7 +37,7 @@ func (cfg *Config) localShard(client txnproto.ClientID) txnproto.ShardID {
 }
 
 // distinctStores yields the leaders' stores, without the copies in other regions than the first.
-func (c *Cluster) distinctStores(yield func(*Store) bool) {
+func (c *Cluster) distinctStores(yield func(*storage.Store) bool) {
 	for _, l := range c.serving {
 		if c.cfg.firstCopy(l.shard) == l.shard && !yield(l.machine.Store) {
 			return

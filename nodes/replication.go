@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/base/zones"
+	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 )
 
@@ -25,7 +26,7 @@ type Replication interface {
 	Start() error
 	// Propose appends e to shard's log at its leader. REQUIRES: node leads shard
 	// (Lead was the last word about it). The replication owns e from now on.
-	Propose(shard txnproto.ShardID, node txnproto.NodeID, e *Entry)
+	Propose(shard txnproto.ShardID, node txnproto.NodeID, e *shardlog.Entry)
 	// Crash stops the node at once: what its disk had not synced is lost, and it
 	// hears and says nothing until Restart. ReplicationHost.Lost is called for the
 	// shards it led before Crash returns.
@@ -69,7 +70,7 @@ type ReplicationHost interface {
 // StateMachine is one replica's replicated state.
 type StateMachine interface {
 	// Apply applies the entry at index and fills in the versions of its writes.
-	Apply(index uint64, e *Entry)
+	Apply(index uint64, e *shardlog.Entry)
 	// Snapshot writes the whole state; Restore replaces the state by a written one.
 	Snapshot(w io.Writer) error
 	Restore(r io.Reader) error

@@ -97,7 +97,7 @@ func (s *scenario) command(t *testing.T, d *datadriven.TestData) string {
 		s.w.script.release()
 	case "survive", "vanish":
 		yes := d.Cmd == "survive"
-		s.w.script.survives = func(txnproto.ShardID, *Entry) bool { return yes }
+		s.w.script.survives = func(txnproto.ShardID, *shardlog.Entry) bool { return yes }
 	case "resolve":
 		h := s.w.cluster.serving[a.shard("shard")]
 		s.hosts[h.shard].Resolve(s.txn(h, a), a.verdict())
@@ -169,15 +169,15 @@ func (s *scenario) start() {
 	s.setup.workload = texts{s}
 	s.setup.clients.Clients, s.setup.clients.PerClient = len(s.programs), len(s.programs[0])
 	s.w = newWorld(s.t, s.setup)
-	s.w.script.hold = func(sh txnproto.ShardID, e *Entry) bool {
+	s.w.script.hold = func(sh txnproto.ShardID, e *shardlog.Entry) bool {
 		return s.holds[fmt.Sprintf("%v %s", sh, entryNames[e.Kind])]
 	}
 	if s.elect > 0 {
 		s.w.script.electDelay = s.elect
 	}
-	s.w.script.onLog = func(sh txnproto.ShardID, e *Entry) {
+	s.w.script.onLog = func(sh txnproto.ShardID, e *shardlog.Entry) {
 		outcome := ""
-		if e.Kind == EntryFinish {
+		if e.Kind == shardlog.EntryFinish {
 			outcome = " " + e.Outcome.String()
 		}
 		s.logf("%v: log: %s of %v%s", sh, entryNames[e.Kind], e.Txn, outcome)
@@ -195,7 +195,7 @@ func (s *scenario) start() {
 	s.w.clients.Start()
 }
 
-var entryNames = map[EntryKind]string{EntryNoop: "no-op", EntryCommit: "commit", EntryPrepare: "prepare", EntryFinish: "finish", EntryBatch: "batch", EntryCommitAll: "commit-all", EntryInstall: "install", EntryRan: "ran"}
+var entryNames = map[shardlog.EntryKind]string{shardlog.EntryNoop: "no-op", shardlog.EntryCommit: "commit", shardlog.EntryPrepare: "prepare", shardlog.EntryFinish: "finish", shardlog.EntryBatch: "batch", shardlog.EntryCommitAll: "commit-all", shardlog.EntryInstall: "install", shardlog.EntryRan: "ran"}
 
 func (s *scenario) txn(h *leadership, a args) *txnproto.Txn {
 	for b := range h.host.Branches {

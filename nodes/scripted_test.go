@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -22,11 +23,11 @@ type scripted struct {
 
 	commitDelay, electDelay time.Duration
 	// hold, when set, keeps an entry from being committed until release.
-	hold func(txnproto.ShardID, *Entry) bool
+	hold func(txnproto.ShardID, *shardlog.Entry) bool
 	// onLog, when set, hears of every entry that is committed.
-	onLog func(txnproto.ShardID, *Entry)
+	onLog func(txnproto.ShardID, *shardlog.Entry)
 	// survives says whether an entry under way outlives its leader.
-	survives func(txnproto.ShardID, *Entry) bool
+	survives func(txnproto.ShardID, *shardlog.Entry) bool
 	rand     *rng.Stream
 
 	hCommit, hElect event.HandlerID
@@ -46,7 +47,7 @@ type scriptedGroup struct {
 
 // scriptedEntry is a proposal on its way to the log.
 type scriptedEntry struct {
-	*Entry
+	*shardlog.Entry
 	syncedAt event.Time // when the leader's disk has it
 }
 
@@ -54,7 +55,7 @@ func newScripted(loop *event.Loop, host *Cluster, shards, machines int, seed rng
 	r := &scripted{
 		loop: loop, host: host, groups: make([]scriptedGroup, shards), down: make([]bool, machines),
 		commitDelay: 300 * time.Microsecond, electDelay: 3 * time.Millisecond,
-		survives: func(txnproto.ShardID, *Entry) bool { return false },
+		survives: func(txnproto.ShardID, *shardlog.Entry) bool { return false },
 		rand:     seed.Stream("scripted"),
 	}
 	r.hCommit = loop.Handle("scripted.commit", func(s uint64) { r.commit(txnproto.ShardID(s)) })
@@ -77,7 +78,7 @@ func (r *scripted) Start() error {
 	return nil
 }
 
-func (r *scripted) Propose(s txnproto.ShardID, n txnproto.NodeID, e *Entry) {
+func (r *scripted) Propose(s txnproto.ShardID, n txnproto.NodeID, e *shardlog.Entry) {
 	g := &r.groups[s]
 	if g.leader != int(n) {
 		panic(fmt.Sprintf("%v proposes to %v, whose leader is %d", n, s, g.leader))
@@ -101,7 +102,7 @@ func (r *scripted) commit(s txnproto.ShardID) {
 	}
 }
 
-func (r *scripted) logged(s txnproto.ShardID, e *Entry) {
+func (r *scripted) logged(s txnproto.ShardID, e *shardlog.Entry) {
 	r.stats.Entries++
 	if r.onLog != nil {
 		r.onLog(s, e)
@@ -131,7 +132,7 @@ func (r *scripted) apply(s txnproto.ShardID, n int) {
 	for g.machines[n] != nil && g.applied[n] < uint64(len(g.log)) {
 		g.applied[n]++
 		i := g.applied[n]
-		var e Entry
+		var e shardlog.Entry
 		if err := e.Decode(g.log[i-1]); err != nil {
 			panic(err)
 		}

@@ -113,11 +113,11 @@ func (t *tracer) messageName(m *wire.Message) string {
 }
 
 var logWriteNames = map[shardlog.EntryKind]string{
-	EntryCommit: "commit", EntryPrepare: "prepare", EntryFinish: "finish", EntryBatch: "batch", EntryCommitAll: "commit",
-	EntryInstall: "install", EntryRan: "writes",
+	shardlog.EntryCommit: "commit", shardlog.EntryPrepare: "prepare", shardlog.EntryFinish: "finish", shardlog.EntryBatch: "batch", shardlog.EntryCommitAll: "commit",
+	shardlog.EntryInstall: "install", shardlog.EntryRan: "writes",
 }
 
-func (t *tracer) onPropose(l *leadership, e *Entry) {
+func (t *tracer) onPropose(l *leadership, e *shardlog.Entry) {
 	if t.events.Detailed() {
 		t.reportProposal(l, e)
 	}

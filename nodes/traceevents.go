@@ -97,6 +97,6 @@ func (t *tracer) onArrive(m *wire.Message) {
 	}
 }
 
-func (t *tracer) reportProposal(l *leadership, e *Entry) {
+func (t *tracer) reportProposal(l *leadership, e *shardlog.Entry) {
 	t.events.Add(runevent.EntryProposed{Replica: l.replica(), Kind: shardlog.EventKind(e, l.shard), Txn: e.Txn})
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/engine/fault"
+	"interleave/internal/engine/storage"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -77,14 +78,14 @@ func newWorld(tb testing.TB, s setup) *world {
 	if s.latency > 0 {
 		nc.Latency[0][0], nc.Loopback, nc.BytesPerSecond = rng.Constant(s.latency), rng.Constant(s.latency), 0
 	}
-	nc.Kinds = wire.AllKindNames()
+	nc.Kinds = wire.KindNames()
 	if s.faults {
 		w.faults = fault.NewConditions(w.loop, seed, s.machines)
 	}
 	if w.net, err = netsim.New(w.loop, seed, nc); err != nil {
 		tb.Fatal(err)
 	}
-	place, err := NewPlacement(PlacementNames[0], s.shards, s.workload.InitialKeys())
+	place, err := storage.NewPlacement(storage.PlacementNames[0], s.shards, s.workload.InitialKeys())
 	if err != nil {
 		tb.Fatal(err)
 	}

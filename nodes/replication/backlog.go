@@ -3,7 +3,6 @@ package replication
 import (
 	"encoding/binary"
 
-	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
 )
 
@@ -22,7 +21,7 @@ const (
 	backlogSlack = 1 << 10
 )
 
-func (b *backlog) push(e *nodes.Entry) {
+func (b *backlog) push(e *shardlog.Entry) {
 	if n := len(b.blocks); n == 0 || len(b.blocks[n-1]) > backlogBlock-backlogSlack {
 		if b.spare == nil {
 			b.spare = make([]byte, 0, backlogBlock)
@@ -35,7 +34,7 @@ func (b *backlog) push(e *nodes.Entry) {
 }
 
 // pop decodes the oldest entry into e, and removes it.
-func (b *backlog) pop(e *nodes.Entry) {
+func (b *backlog) pop(e *shardlog.Entry) {
 	block, start := b.blocks[0], b.head+4
 	b.head = start + int(binary.LittleEndian.Uint32(block[b.head:]))
 	if err := e.DecodeInPlace(block[start:b.head]); err != nil {

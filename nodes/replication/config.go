@@ -7,6 +7,7 @@ import (
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/runevent"
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -26,7 +27,7 @@ type Config struct {
 	Host nodes.ReplicationHost
 	// Release, if set, recycles an entry that was given to Propose and is no longer
 	// needed. The entries passed to the host and its state machines are then reused too.
-	Release func(*nodes.Entry)
+	Release func(*shardlog.Entry)
 	// Faults are the faults in effect; nil means none. Only Raft is subject to them.
 	Faults *fault.Conditions
 

@@ -1,7 +1,7 @@
 package replication
 
 import (
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -17,7 +17,7 @@ const (
 )
 
 // rowsOf returns the number of rows that e carries.
-func rowsOf(e *nodes.Entry) int { return len(e.Puts) + len(e.Remote) }
+func rowsOf(e *shardlog.Entry) int { return len(e.Puts) + len(e.Remote) }
 
 // callKind is the type of an RPC. Calls that one input causes to one peer are sent in this order.
 type callKind uint8

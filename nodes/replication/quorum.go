@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/base/freelist"
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -18,7 +19,7 @@ import (
 type Quorum struct {
 	cfg    Config
 	groups []quorumGroup
-	spare  []*nodes.Entry // to decode a backlog into
+	spare  []*shardlog.Entry // to decode a backlog into
 	stats  nodes.ReplicationStats
 
 	appends  quorumAppends
@@ -141,15 +142,15 @@ func (q *Quorum) lead(g *quorumGroup, term uint64) {
 }
 
 // Propose implements Replication.
-func (q *Quorum) Propose(s txnproto.ShardID, _ txnproto.NodeID, e *nodes.Entry) {
+func (q *Quorum) Propose(s txnproto.ShardID, _ txnproto.NodeID, e *shardlog.Entry) {
 	g := &q.groups[s]
 	q.propose(g, e)
 	g.settleIndex = 0 // a late message can cause a proposal during Settle
 }
 
-func (q *Quorum) proposeNoop(g *quorumGroup) { q.propose(g, &nodes.Entry{Kind: nodes.EntryNoop}) }
+func (q *Quorum) proposeNoop(g *quorumGroup) { q.propose(g, &shardlog.Entry{Kind: shardlog.EntryNoop}) }
 
-func (q *Quorum) propose(g *quorumGroup, e *nodes.Entry) {
+func (q *Quorum) propose(g *quorumGroup, e *shardlog.Entry) {
 	more := e.More
 	g.loop.onProposed()
 	if g.backlog.len == 0 && g.last-g.writeTo < uint64(q.cfg.maxBatch()) {
@@ -164,7 +165,7 @@ func (q *Quorum) propose(g *quorumGroup, e *nodes.Entry) {
 }
 
 // release lets e be reused, if the host allows that.
-func (q *Quorum) release(e *nodes.Entry, decoded bool) {
+func (q *Quorum) release(e *shardlog.Entry, decoded bool) {
 	switch {
 	case q.cfg.Release == nil:
 	case decoded:
@@ -255,7 +256,7 @@ func (g *quorumGroup) advanceCommit(index uint64) {
 func (g *quorumGroup) apply(r *quorumReplica, index uint64) (from uint64) {
 	from, r.applied = r.applied, max(r.applied, index)
 	for i := from + 1; r.machine != nil && i <= index; i++ {
-		if e := g.entry(i).Entry; e.Kind != nodes.EntryNoop {
+		if e := g.entry(i).Entry; e.Kind != shardlog.EntryNoop {
 			r.machine.Apply(i, e)
 		}
 	}
@@ -276,7 +277,7 @@ func (q *Quorum) applyAtLeader(g *quorumGroup) {
 	for i := from + 1; i <= commit; i++ {
 		g.apply(leader, i)
 		e := g.entry(i)
-		if e.Kind == nodes.EntryNoop {
+		if e.Kind == shardlog.EntryNoop {
 			if !g.led {
 				q.lead(g, firstTerm)
 			}

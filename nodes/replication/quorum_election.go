@@ -1,7 +1,7 @@
 package replication
 
 import (
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/txnproto/wire"
 )
@@ -106,7 +106,7 @@ func (e *quorumElection) countVote(g *quorumGroup, _ *quorumReplica) {
 
 // win makes replica 0 the leader. Its first write includes unsynced bytes of its vote.
 func (e *quorumElection) win(g *quorumGroup, unsynced int) {
-	g.add(&nodes.Entry{Kind: nodes.EntryNoop}, internalEntryBytes, false)
+	g.add(&shardlog.Entry{Kind: shardlog.EntryNoop}, internalEntryBytes, false)
 	g.writeTo, g.stored = libraryNoopIndex, libraryNoopIndex
 	if len(g.replicas) == 1 {
 		g.loop.onMajority(libraryNoopIndex)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 )
 
@@ -17,7 +17,7 @@ type quorumLog struct {
 
 // quorumEntry is a log entry with its size and timing.
 type quorumEntry struct {
-	*nodes.Entry
+	*shardlog.Entry
 	syncedAt  event.Time    // when the leader's disk synced it
 	diskShare time.Duration // its share of that sync
 	bytes     int32         // on disk and in messages
@@ -27,7 +27,7 @@ type quorumEntry struct {
 
 func (l *quorumLog) entry(index uint64) *quorumEntry { return &l.ring[index&uint64(len(l.ring)-1)] }
 
-func (l *quorumLog) add(e *nodes.Entry, bytes int, decoded bool) {
+func (l *quorumLog) add(e *shardlog.Entry, bytes int, decoded bool) {
 	if int(l.last-l.base) == len(l.ring) {
 		l.ring = slices.Repeat(l.ring, 2) // each index finds its entry in one of the halves
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -24,7 +25,7 @@ type quorumBench struct {
 	led     int
 	applied []nodes.Applied // at the leader
 	times   []event.Time
-	free    []*nodes.Entry
+	free    []*shardlog.Entry
 	made    int
 	light   bool
 }
@@ -37,7 +38,7 @@ type countingMachine struct {
 	light bool
 }
 
-func (m *countingMachine) Apply(index uint64, e *nodes.Entry) {
+func (m *countingMachine) Apply(index uint64, e *shardlog.Entry) {
 	if index != m.index+1 {
 		panic("entries out of order")
 	}
@@ -69,15 +70,15 @@ func (b *quorumBench) Lost(txnproto.ShardID, txnproto.NodeID) {
 	panic("the quorum model loses no leader")
 }
 
-func (b *quorumBench) entry(txn txnproto.TxnID) *nodes.Entry {
+func (b *quorumBench) entry(txn txnproto.TxnID) *shardlog.Entry {
 	if n := len(b.free); n > 0 {
 		e := b.free[n-1]
 		b.free = b.free[:n-1]
-		*e = nodes.Entry{Kind: nodes.EntryCommit, Txn: txn, Puts: e.Puts[:0]}
+		*e = shardlog.Entry{Kind: shardlog.EntryCommit, Txn: txn, Puts: e.Puts[:0]}
 		return e
 	}
 	b.made++
-	return &nodes.Entry{Kind: nodes.EntryCommit, Txn: txn}
+	return &shardlog.Entry{Kind: shardlog.EntryCommit, Txn: txn}
 }
 
 func (b *quorumBench) propose(txn txnproto.TxnID) { b.q.Propose(0, 0, b.entry(txn)) }
@@ -105,7 +106,7 @@ func newQuorumBench(tb testing.TB, replicas int, light bool) *quorumBench {
 	b.q = NewQuorum(Config{
 		Loop: b.loop, Net: net, Seed: 1, Shards: 1, Replicas: replicas, Machines: replicas,
 		Disk: func(n txnproto.NodeID) *station.Disk { return b.disks[n] }, Host: b,
-		Release: func(e *nodes.Entry) { b.free = append(b.free, e) },
+		Release: func(e *shardlog.Entry) { b.free = append(b.free, e) },
 	})
 	if err := b.q.Start(); err != nil {
 		tb.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -189,7 +190,7 @@ func (r *raftLogs) Start() error {
 }
 
 // Propose implements Replication.
-func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *nodes.Entry) {
+func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *shardlog.Entry) {
 	sh := &r.shards[shard]
 	rep := sh.replicaOn(node)
 	if rep == nil || !rep.leader.announced {

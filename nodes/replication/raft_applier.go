@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 )
 
 // applier reports the entries that a replica's instance has applied to the host, and takes snapshots.
@@ -46,7 +47,7 @@ func (a *applier) report(e *appliedEntry) {
 		applied.Leader = true
 		applied.SyncedAt, applied.DiskShare = rep.proposer.onApplied()
 	}
-	if e.entry.Kind == nodes.EntryNoop {
+	if e.entry.Kind == shardlog.EntryNoop {
 		if applied.Leader {
 			rep.leader.onNoopApplied()
 			rep.logs.maybeSetSettleIndex(rep, e.index)

@@ -3,7 +3,6 @@ package replication
 import (
 	"encoding/binary"
 
-	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
 )
 
@@ -26,7 +25,7 @@ type commandBuffer []byte
 
 const commandBlockBytes = 16 << 10
 
-func (c *commandBuffer) encode(e *nodes.Entry) []byte {
+func (c *commandBuffer) encode(e *shardlog.Entry) []byte {
 	if size := commandHead + e.Size(0) + 4 + len(e.Data); size > cap(*c) {
 		*c = make([]byte, 0, max(size, commandBlockBytes))
 	}
@@ -35,4 +34,4 @@ func (c *commandBuffer) encode(e *nodes.Entry) []byte {
 	return b
 }
 
-func decodeCommand(b []byte, e *nodes.Entry) error { return e.DecodeInPlace(b[commandHead:]) }
+func decodeCommand(b []byte, e *shardlog.Entry) error { return e.DecodeInPlace(b[commandHead:]) }

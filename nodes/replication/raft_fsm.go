@@ -11,13 +11,14 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 )
 
 // appliedEntry is an entry that an instance has applied.
 type appliedEntry struct {
 	index uint64
 	term  uint64
-	entry *nodes.Entry
+	entry *shardlog.Entry
 }
 
 // raftFSM applies an instance's committed entries to the replica's state machine, on the
@@ -79,21 +80,21 @@ func (f *raftFSM) apply(l *raft.Log) {
 	}
 	// No-ops are internal to replication. Skipping them keeps the state machine
 	// independent of their number.
-	if e.Kind != nodes.EntryNoop {
+	if e.Kind != shardlog.EntryNoop {
 		f.machine.Apply(l.Index, e)
 	}
 	f.applied = append(f.applied, appliedEntry{l.Index, l.Term, e})
 }
 
 // nextEntry returns an entry to decode into, reusing one from raftLogs.spareApplied if possible.
-func (f *raftFSM) nextEntry() *nodes.Entry {
+func (f *raftFSM) nextEntry() *shardlog.Entry {
 	if r := f.rep.logs; f.applied == nil {
 		f.applied, r.spareApplied = r.spareApplied[:0], nil
 	}
 	if spare := f.applied[len(f.applied):cap(f.applied)]; len(spare) > 0 && spare[0].entry != nil {
 		return spare[0].entry
 	}
-	return new(nodes.Entry)
+	return new(shardlog.Entry)
 }
 
 // recoverPanic saves a panic of the state machine for the event loop. On this goroutine, it

@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -144,8 +145,8 @@ type fakeMachine struct {
 
 func (m *fakeMachine) Values() int { return len(m.txns) * m.valuesPerEntry }
 
-func (m *fakeMachine) Apply(index uint64, e *nodes.Entry) {
-	if e.Kind == nodes.EntryNoop {
+func (m *fakeMachine) Apply(index uint64, e *shardlog.Entry) {
+	if e.Kind == shardlog.EntryNoop {
 		return
 	}
 	if m.deposed {
@@ -209,7 +210,7 @@ func (b *raftBed) Applied(a nodes.Applied) {
 		b.t.Errorf("at %v: %v on %v: index %d applied after %d", b.loop.Now(), a.Shard, a.Node, a.Index, b.applied[key])
 	}
 	b.applied[key] = a.Index
-	if a.Entry.Kind == nodes.EntryNoop {
+	if a.Entry.Kind == shardlog.EntryNoop {
 		return // the model reports them
 	}
 	at := [2]uint64{uint64(a.Shard), a.Index}
@@ -345,7 +346,7 @@ func (b *raftBed) next(i uint64) {
 	}
 	b.issued++
 	c.txn, c.at, c.pending = uint64(b.issued), b.loop.Now(), true
-	e := &nodes.Entry{Kind: nodes.EntryCommit, Client: txnproto.ClientID(i), Txn: txnproto.TxnID(c.txn)}
+	e := &shardlog.Entry{Kind: shardlog.EntryCommit, Client: txnproto.ClientID(i), Txn: txnproto.TxnID(c.txn)}
 	for k := range b.issued % 4 {
 		e.Puts = append(e.Puts, txnproto.Put{Key: txnproto.Key(k), Value: txnproto.Value(b.issued)})
 	}
@@ -443,7 +444,7 @@ func (b *raftBed) drive() error {
 	var err error
 	zones := netsim.Config{
 		Zones: []string{"z"}, Sites: make([]netsim.Zone, sc.nodes), Machines: sc.nodes,
-		Latency: [][]rng.Dist{{sc.latency}}, Kinds: wire.AllKindNames(), BytesPerSecond: sc.bandwidth,
+		Latency: [][]rng.Dist{{sc.latency}}, Kinds: wire.KindNames(), BytesPerSecond: sc.bandwidth,
 	}
 	if b.net, err = netsim.New(b.loop, sc.seed, zones); err != nil {
 		return err

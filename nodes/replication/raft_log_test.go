@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
 
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 )
 
@@ -37,7 +37,7 @@ func TestRaftLogAgreesWithSlice(t *testing.T) {
 				for range rapid.IntRange(1, 8).Draw(t, "entries") {
 					puts := make([]txnproto.Put, rapid.SampledFrom([]int{0, 1, 2, 300, 1000}).Draw(t, "puts"))
 					l := next
-					l.Data = commands.encode(&nodes.Entry{Txn: txnproto.TxnID(l.Index), Puts: puts})
+					l.Data = commands.encode(&shardlog.Entry{Txn: txnproto.TxnID(l.Index), Puts: puts})
 					g.add(&l)
 					l.Data = slices.Clone(l.Data)
 					want = append(want, l)
@@ -72,7 +72,7 @@ func TestRaftLogJoinsAdjacentCommands(t *testing.T) {
 	var g raftLog
 	var commands commandBuffer
 	for i := range uint64(100) {
-		g.add(&raft.Log{Index: i + 1, Data: commands.encode(&nodes.Entry{})})
+		g.add(&raft.Log{Index: i + 1, Data: commands.encode(&shardlog.Entry{})})
 	}
 	if len(g) != 1 {
 		t.Errorf("100 commands of one block take %d segments, want 1", len(g))

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 )
 
@@ -43,9 +43,9 @@ func (p *proposer) idle() bool { return !p.inFlight() && len(p.pending) == 0 }
 
 // proposeNoop appends a no-op entry to make the instance send. Its messages carry the commit index,
 // and retry a peer that has failed.
-func (p *proposer) proposeNoop() { p.propose(&nodes.Entry{Kind: nodes.EntryNoop}) }
+func (p *proposer) proposeNoop() { p.propose(&shardlog.Entry{Kind: shardlog.EntryNoop}) }
 
-func (p *proposer) propose(e *nodes.Entry) {
+func (p *proposer) propose(e *shardlog.Entry) {
 	p.pending = append(p.pending, p.commands.encode(e))
 	p.rep.loop.onProposed()
 	if !e.More {

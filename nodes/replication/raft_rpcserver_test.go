@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/vtime"
 )
 
@@ -40,7 +40,7 @@ func leaderHeader(rep *replica) raft.RPCHeader { return rep.shard.replicas[0].in
 func sendEntries(rep *replica, term uint64, prev logPosition, last uint64) *raft.AppendEntriesResponse {
 	req := &raft.AppendEntriesRequest{RPCHeader: leaderHeader(rep), Term: term, PrevLogEntry: prev.index, PrevLogTerm: prev.term}
 	for i := prev.index + 1; i <= last; i++ {
-		req.Entries = append(req.Entries, &raft.Log{Index: i, Term: term, Data: new(commandBuffer).encode(&nodes.Entry{Kind: nodes.EntryNoop})})
+		req.Entries = append(req.Entries, &raft.Log{Index: i, Term: term, Data: new(commandBuffer).encode(&shardlog.Entry{Kind: shardlog.EntryNoop})})
 	}
 	defer rep.processOutput()
 	return rep.server.appendEntries(req).Response.(*raft.AppendEntriesResponse)

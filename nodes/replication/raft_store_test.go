@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -136,8 +137,8 @@ func TestRaftStoreRefusesGaps(t *testing.T) {
 }
 
 func TestRaftCommandBytesIsEntrySize(t *testing.T) {
-	e := nodes.Entry{
-		Kind: nodes.EntryCommit, Participants: []txnproto.ShardID{1, 2},
+	e := shardlog.Entry{
+		Kind: shardlog.EntryCommit, Participants: []txnproto.ShardID{1, 2},
 		Puts: make([]txnproto.Put, 3), Forget: []txnproto.TxnID{7},
 	}
 	if got, want := commandBytes(new(commandBuffer).encode(&e), 100), e.Size(100); got != want {

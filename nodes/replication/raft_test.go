@@ -15,6 +15,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"interleave/nodes"
+	"interleave/nodes/internal/shardlog"
 	"interleave/sim/rng"
 	"interleave/sim/vtime"
 	"interleave/txnproto"
@@ -210,12 +211,12 @@ func commitsIn(t *testing.T, path string) (n int) {
 		if err := st.GetLog(i, &l); err != nil {
 			t.Fatalf("%s: entry %d: %v", path, i, err)
 		}
-		var e nodes.Entry
+		var e shardlog.Entry
 		if l.Type == raft.LogCommand {
 			if err := decodeCommand(l.Data, &e); err != nil {
 				t.Fatalf("%s: entry %d: %v", path, i, err)
 			}
-			if e.Kind == nodes.EntryCommit {
+			if e.Kind == shardlog.EntryCommit {
 				n++
 			}
 		}
@@ -250,7 +251,7 @@ type panicMachine struct{ fakeMachine }
 
 var errMachine = errors.New("machine broke its invariant")
 
-func (panicMachine) Apply(uint64, *nodes.Entry) { panic(errMachine) }
+func (panicMachine) Apply(uint64, *shardlog.Entry) { panic(errMachine) }
 
 func (*panicHost) Machine(txnproto.ShardID, txnproto.NodeID) nodes.StateMachine {
 	return &panicMachine{}
@@ -277,7 +278,7 @@ func TestRaftMachinePanics(t *testing.T) {
 			return err
 		}
 		cfg.Loop.RunUntil(1e9)
-		r.Propose(0, 0, &nodes.Entry{Kind: nodes.EntryCommit})
+		r.Propose(0, 0, &shardlog.Entry{Kind: shardlog.EntryCommit})
 		cfg.Loop.RunUntil(2e9)
 		return errors.New("the machine did not panic")
 	})
@@ -296,7 +297,7 @@ func TestRaftCloses(t *testing.T) {
 			h := cfg.Host.(*idleHost)
 			h.lead = func(s txnproto.ShardID, n txnproto.NodeID) {
 				for range 100 {
-					r.Propose(s, n, &nodes.Entry{Kind: nodes.EntryCommit})
+					r.Propose(s, n, &shardlog.Entry{Kind: shardlog.EntryCommit})
 				}
 			}
 			if err := r.Start(); err != nil {

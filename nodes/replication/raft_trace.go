@@ -7,7 +7,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/internal/engine/runevent"
-	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
 )
 
@@ -122,7 +121,7 @@ func (t *replicaTracer) describe(l *raft.Log) runevent.Entry {
 	case raft.LogConfiguration:
 		described.Kind = runevent.EntryConfiguration
 	case raft.LogCommand:
-		var e nodes.Entry
+		var e shardlog.Entry
 		if err := decodeCommand(l.Data, &e); err != nil {
 			panic(fmt.Sprintf("nodes: at %v: entry %d of %v: %v", t.rep.now(), l.Index, t.rep, err))
 		}

@@ -253,10 +253,6 @@ func (s *Set) class(v *reports.Entry) string {
 	return seriesstyle.Colour(s.styles[v.Name]) + " " + Tag(s.indexOf(v))
 }
 
-// Class returns the CSS class of the i-th colour, followed by Tag(i). A Set does not use this function: it chooses
-// colours by protocol name.
-func Class(i int) string { return draw.Protocol(i) + " " + Tag(i) }
-
 // Tag returns two CSS classes: one that all protocols have, and one that identifies the i-th.
 func Tag(i int) string { return "of p" + itoa(i) }
 
@@ -285,12 +281,6 @@ func (s *Set) samplePanels(all []panel) []panel {
 // Omitted reports whether some configurations have no chart.
 func (s *Set) Omitted() bool {
 	return len(s.samplePanels(s.panels)) < len(s.panels) || len(sampleCharts(s, s.confs)) < len(s.confs)
-}
-
-// Measures compares the protocols by throughput, abort rate and latency. It draws lines over the
-// x-axis of the overview or, if there is none, bars.
-func (s *Set) Measures() []Group {
-	return s.compare(s.samplePanels(s.panels), s.rankedFirst(s.compared()))
 }
 
 // Throughput returns the throughput chart that includes the configuration scene, or the first throughput chart if

@@ -30,9 +30,6 @@ func (t Time) Add(d time.Duration) Time { return t + Time(d) }
 // Sub returns the duration t-u.
 func (t Time) Sub(u Time) time.Duration { return time.Duration(t - u) }
 
-// Seconds returns t in seconds.
-func (t Time) Seconds() float64 { return float64(t) / 1e9 }
-
 // String formats t as a duration since the start of the run.
 func (t Time) String() string {
 	if t == Never {

@@ -23,8 +23,6 @@ import (
 	"time"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/shell"
-	"interleave/internal/experiment/formerdefaults"
 	"interleave/reports"
 )
 
@@ -54,27 +52,6 @@ func isExecutable(file os.FileInfo) bool {
 		return strings.EqualFold(filepath.Ext(file.Name()), ".exe")
 	}
 	return file.Mode()&0o111 != 0
-}
-
-// Compare has both programs carry out what simulate run does with args, so many times each,
-// and compares their results as reports.Compare does, and their speed. It calls progress
-// after each pair.
-func Compare(ctx context.Context, old, new string, args []string, tolerance float64, pairs int, progress func(pair int)) (*reports.Changes, error) {
-	speed, results, err := Time(ctx, old, new, args, pairs, progress)
-	if err != nil {
-		return nil, err
-	}
-	before, after := formerdefaults.Explicit(results[0], results[1])
-	changes, err := reports.Compare(before, after, tolerance)
-	if err != nil {
-		return nil, err
-	}
-	command := []string{"simulate", "compare", old, new}
-	if len(args) > 0 {
-		command = append(append(command, "--"), args...)
-	}
-	changes.AddSpeed(speed, shell.Join(command...))
-	return changes, nil
 }
 
 // Time is Compare for the speed alone. It also returns what the old and the new program wrote.

@@ -98,9 +98,6 @@ func ln1pRatio(x float64) float64 {
 // N implements Chooser.
 func (z *Zipf) N() uint64 { return z.n }
 
-// Theta returns the skew.
-func (z *Zipf) Theta() float64 { return z.theta }
-
 // Next implements Chooser.
 func (z *Zipf) Next(s *Stream) uint64 { return z.draw(s, &z.whole) }
 

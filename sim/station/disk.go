@@ -105,9 +105,6 @@ type DiskStats struct {
 // Utilization returns the share of the window in which a sync was in progress.
 func (s DiskStats) Utilization() float64 { return ratio(s.Busy, s.Window) }
 
-// MeanBatch returns the mean number of writes a sync covered.
-func (s DiskStats) MeanBatch() float64 { return float64(s.Writes) / float64(max(1, s.Syncs)) }
-
 // MeanQueue returns the mean number of writes waiting for a sync to begin.
 func (s DiskStats) MeanQueue() float64 { return ratio(s.Queued, s.Window) }
 

@@ -2,8 +2,6 @@ package client
 
 import (
 	"cmp"
-	"fmt"
-	"strings"
 	"time"
 
 	"interleave/txnproto/policy"
@@ -26,16 +24,6 @@ const (
 
 // RetryPolicyNames are the policies' names in a spec, indexed by RetryPolicy.
 var RetryPolicyNames = []string{"immediate", "fixed", "exponential", "adaptive"}
-
-// ParseRetryPolicy returns the policy with the given name.
-func ParseRetryPolicy(s string) (RetryPolicy, error) {
-	for i, n := range RetryPolicyNames {
-		if n == s {
-			return RetryPolicy(i), nil
-		}
-	}
-	return 0, fmt.Errorf("retry: unknown policy %q: want one of %s", s, strings.Join(RetryPolicyNames, ", "))
-}
 
 // Retry configures how a client retries aborted attempts.
 type Retry struct {

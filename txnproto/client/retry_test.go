@@ -1,7 +1,6 @@
 package client
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -71,17 +70,5 @@ func TestRetryAdaptive(t *testing.T) {
 		if got := sum / n; got < want*97/100 || got > want*103/100 {
 			t.Errorf("mean latency %v: waits for %v on average", mean, got)
 		}
-	}
-}
-
-func TestParseRetryPolicy(t *testing.T) {
-	for i, n := range RetryPolicyNames {
-		if p, err := ParseRetryPolicy(n); err != nil || p != RetryPolicy(i) {
-			t.Errorf("%s: %v %v", n, p, err)
-		}
-	}
-	_, err := ParseRetryPolicy("often")
-	if err == nil || !strings.Contains(err.Error(), "often") || !strings.Contains(err.Error(), "adaptive") {
-		t.Errorf("error %v", err)
 	}
 }

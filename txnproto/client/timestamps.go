@@ -3,8 +3,6 @@ package client
 import (
 	"fmt"
 	"math/bits"
-	"slices"
-	"strings"
 	"time"
 
 	"interleave/sim/clock"
@@ -30,14 +28,6 @@ var TimestampSourceNames = []string{"counter", "clock", "oracle"}
 
 // String returns the source's name in a spec.
 func (s TimestampSource) String() string { return TimestampSourceNames[s] }
-
-// ParseTimestampSource returns the source with the given name.
-func ParseTimestampSource(name string) (TimestampSource, error) {
-	if i := slices.Index(TimestampSourceNames, name); i >= 0 {
-		return TimestampSource(i), nil
-	}
-	return 0, fmt.Errorf("timestamps: %q is unknown: want one of %s", name, strings.Join(TimestampSourceNames, ", "))
-}
 
 // Stamping configures how clients obtain timestamps.
 type Stamping struct {

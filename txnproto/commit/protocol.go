@@ -90,7 +90,7 @@ func (p *Protocol) check() error {
 	case len(p.Messages) > maxMessageTypes:
 		return fmt.Errorf("commit: %s: %d Messages: want at most %d", p.Name, len(p.Messages), maxMessageTypes)
 	}
-	taken := wire.AllKindNames()
+	taken := wire.KindNames()
 	for _, t := range p.Messages {
 		if t.Name == "" || slices.Contains(taken, t.Name) {
 			return fmt.Errorf("commit: %s: message name %q: want a name that no other kind of message has", p.Name, t.Name)

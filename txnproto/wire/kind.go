@@ -38,46 +38,34 @@ const (
 	MsgRequest                       // client → node: execute a whole request as a stored procedure
 	MsgResult                        // node → client: the result of a MsgRequest
 	MsgRows                          // shard → shard: rows read under a deterministic protocol; see also Extra.Execution
-	NumMsgKinds
-)
-
-// These are further message kinds, mostly for failure detection. Their values start at NumMsgKinds. They cannot be
-// added to the list above, because the value of NumMsgKinds is part of the released API.
-const (
-	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: keep the attempt from expiring, and ask who leads Shard
-	MsgKeepaliveReply                              // node → client: the reply to a MsgKeepalive
-	MsgProbe                                       // leader → another shard: announce the sender, ask who leads that shard
-	MsgProbeReply                                  // leader → leader: the reply to a MsgProbe
-	MsgHeartbeat                                   // replication, or between a service's machines: a heartbeat or its reply
-	MsgWound                                       // participant → coordinator: abort this commit if possible
-	MsgReset                                       // OS of a killed node → client or node: connection reset or refused
+	MsgKeepalive                     // client → node: keep the attempt from expiring, and ask who leads Shard
+	MsgKeepaliveReply                // node → client: the reply to a MsgKeepalive
+	MsgProbe                         // leader → another shard: announce the sender, ask who leads that shard
+	MsgProbeReply                    // leader → leader: the reply to a MsgProbe
+	MsgHeartbeat                     // replication, or between a service's machines: a heartbeat or its reply
+	MsgWound                         // participant → coordinator: abort this commit if possible
+	MsgReset                         // OS of a killed node → client or node: connection reset or refused
+	numKinds
 )
 
 // FirstProtocolKind and the kinds after it belong to the run's commit protocol.
 const FirstProtocolKind MsgKind = 64
 
-var laterKindNames = []string{"keepalive", "keepalive-reply", "probe", "probe-reply", "heartbeat", "wound", "reset"}
+// KindNames returns the names that reports have for the kinds of this package, indexed by MsgKind.
+func KindNames() []string { return slices.Clone(kindNames[:]) }
 
-// AllKindNames returns the names of all message kinds that this package defines: MsgKindNames, followed by the names
-// of the kinds from NumMsgKinds on.
-func AllKindNames() []string { return slices.Concat(MsgKindNames[:], laterKindNames) }
-
-// MsgKindNames are the kinds' names in reports, indexed by MsgKind.
-var MsgKindNames = [NumMsgKinds]string{
+var kindNames = [numKinds]string{
 	"op", "reply", "commit", "outcome", "abort", "status", "killed", "prepare", "vote",
 	"decide", "ack", "inquire", "control", "append", "append-reply", "election", "snapshot",
 	"release", "recover", "pending", "recovered", "timestamp", "timestamp-reply", "end",
-	"request", "result", "rows",
+	"request", "result", "rows", "keepalive", "keepalive-reply", "probe", "probe-reply",
+	"heartbeat", "wound", "reset",
 }
 
 // String returns the kind's name in reports.
 func (k MsgKind) String() string {
-	switch {
-	case k >= FirstProtocolKind:
+	if k >= FirstProtocolKind {
 		return "protocol-" + strconv.Itoa(int(k-FirstProtocolKind))
-	case k >= NumMsgKinds:
-		return laterKindNames[k-NumMsgKinds]
-	default:
-		return MsgKindNames[k]
 	}
+	return kindNames[k]
 }

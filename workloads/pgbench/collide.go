@@ -18,15 +18,6 @@ type Example struct {
 	Assumed map[int][][]sql.Value
 }
 
-// Collisions returns the texts of Examples for PostgreSQL.
-func (w *Workload) Collisions() []string {
-	var texts []string
-	for _, e := range w.Examples(sql.Postgres.Name) {
-		texts = append(texts, e.Text)
-	}
-	return texts
-}
-
 // Examples pairs executions of the scripts, each recorded alone on the initial rows.
 func (w *Workload) Examples(protocol string) []Example {
 	w, err := w.reload(w.files(), protocol)

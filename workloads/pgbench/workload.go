@@ -304,11 +304,6 @@ func (w *Workload) Notes(txnproto.View) (notes []note.Note) {
 	return notes
 }
 
-// Left returns the text of Notes, one per line.
-func (w *Workload) Left(final txnproto.View) string {
-	return strings.Join(note.Texts(w.Notes(final)), "\n")
-}
-
 // Ask runs a query on the final state, and returns its rows with the names of their columns.
 func (w *Workload) Ask(query string, final txnproto.View) (columns []string, rows [][]sql.Value, err error) {
 	s := w.db.NewSession(nil)

@@ -63,7 +63,7 @@ func ask(d *Database, s *Session, text Source) string {
 			b.WriteByte('\n')
 		}
 	}
-	if st.prepared.Query == nil {
+	if st.Query == nil {
 		b.WriteString(a.Tag + "\n")
 	}
 	return b.String()

@@ -18,7 +18,7 @@ type Database struct {
 
 func (d *Database) engine() *frontend.Database {
 	if d.state == nil {
-		d.state = frontend.NewDatabase(Postgres.builtin)
+		d.state = frontend.NewDatabase(Postgres.engine)
 	}
 	return d.state
 }
@@ -75,8 +75,7 @@ func (d *Database) Messages() message.Catalog { return d.engine().Messages() }
 
 // Prepare compiles one statement against the current schema. An error includes its position in the text.
 func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
-	compiled, err := d.engine().Prepare(t)
-	return publish(compiled), err
+	return d.engine().Prepare(t)
 }
 
 // NewSession returns a PostgreSQL session outside any transaction. rand, if not nil, is the stream that
@@ -122,7 +121,7 @@ func (d *Database) AskStart(s *Statement, variable func(string) (Value, bool)) A
 
 // Audit runs a query outside the simulated transactions, with a higher limit on the rows that it examines.
 func (d *Database) Audit(state Store, s *Statement, variable func(string) (Value, bool)) Answer {
-	return d.engine().Audit(state, s.compiled(), variable)
+	return d.engine().Audit(state, s, variable)
 }
 
 // CheckConstraints returns the first violation of a not-null, check, unique or foreign-key
@@ -144,10 +143,6 @@ func (d *Database) AccessPaths() []AccessPath { return d.engine().AccessPaths() 
 // RuntimeCaveats returns the caveats that depend on the server or the isolation level, and so appear
 // only when a statement runs.
 func (d *Database) RuntimeCaveats() []string { return d.engine().RuntimeCaveats() }
-
-// PlanCaveat warns if serializable transactions have searched and written a table that PostgreSQL
-// may scan sequentially after ANALYZE. Otherwise it returns "".
-func (d *Database) PlanCaveat() string { return d.engine().PlanCaveat().String() }
 
 // PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
 func (d *Database) PlanCaveats(clients int) []string { return d.engine().PlanCaveats(clients) }

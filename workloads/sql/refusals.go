@@ -101,11 +101,11 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 // Prepare compiles a statement for a session of the given dialect, and records its unsupported features in r. s is
 // nil if the statement could not be prepared. In that case err is set, unless the cause was an unsupported feature.
 func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source) (s *Statement, err *Error) {
-	compiled, err := d.engine().PrepareFor(dialect.implementation(), t)
+	s, err = d.engine().PrepareFor(dialect.implementation(), t)
 	if r.add(d.engine(), file, t, err) {
 		err = nil
 	}
-	return publish(compiled), err
+	return s, err
 }
 
 // Check records the unsupported features that Session.Ask would report for a statement, but does not run it. It
@@ -113,7 +113,7 @@ func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source)
 // recorded; they appear when the statement runs.
 func (r *Refusals) Check(d *Database, p *txnproto.Protocol, dialect *Dialect, file string, t Source) *Statement {
 	s, err := r.Prepare(d, dialect, file, t)
-	if err := d.engine().SessionError(t, s.compiled(), err, dialect.implementation(), p, serverOf(p)); err != nil && diag.IsRefusal(err) {
+	if err := d.engine().SessionError(t, s, err, dialect.implementation(), p, serverOf(p)); err != nil && diag.IsRefusal(err) {
 		r.Add(file, t, err)
 	}
 	return s

@@ -24,7 +24,7 @@ type Session struct {
 // current returns the state, with any changes that the caller has made to the exported fields.
 func (s *Session) current() *exec.Session {
 	d := cmp.Or(s.Dialect, Postgres)
-	s.state.Dialect, s.state.Options, s.state.LastInsertID = d.implementation(), d.options(), s.LastInsertID
+	s.state.Dialect, s.state.Options, s.state.LastInsertID = d.implementation(), d.SessionOptions, s.LastInsertID
 	return &s.state
 }
 
@@ -40,15 +40,14 @@ func (s *Session) export() { s.LastInsertID = s.state.LastInsertID }
 // then reports the abort with Aborted.
 func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, bool)) Answer {
 	defer s.export()
-	return s.current().Run(store, st.compiled(), variable)
+	return s.current().Run(store, st, variable)
 }
 
 // Ask prepares a statement and runs it, as a server does with a statement that it receives as text. The
 // statement is nil if it could not be prepared.
 func (s *Session) Ask(store Store, text Source, variable func(string) (Value, bool)) (*Statement, Answer) {
 	defer s.export()
-	st, a := s.db.Ask(s.current(), store, text, variable)
-	return publish(st), a
+	return s.db.Ask(s.current(), store, text, variable)
 }
 
 // Aborted tells the session that the protocol has aborted its transaction during a statement. It returns
@@ -62,7 +61,7 @@ func (s *Session) Lost(r txnproto.AbortReason) *Error { return s.current().Lost(
 
 // Level returns the isolation level that the session requests for its transaction. first is the transaction's first
 // statement, or nil if the transaction begins with think time.
-func (s *Session) Level(first *Statement) txnproto.Level { return s.current().Level(first.compiled()) }
+func (s *Session) Level(first *Statement) txnproto.Level { return s.current().Level(first) }
 
 // Open reports whether the session is in a transaction block.
 func (s *Session) Open() bool { return s.state.Open() }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/sql/diag"
 	"interleave/txnproto"
 )
 
@@ -81,7 +82,9 @@ func TestErrorUndoes(t *testing.T) {
 	for _, keeps := range []bool{false, true} {
 		d := newTestDatabase(t, "create table t (id int primary key, v int); insert into t values (1, 1)")
 		s := d.NewSession(nil)
-		s.Dialect = &Dialect{KeepsTransaction: keeps}
+		dialect := *Postgres
+		dialect.KeepsTransaction = keeps
+		s.Dialect = &dialect
 		store := &refusing{Store: &d.engine().Rows, kind: txnproto.ReadForUpdate, reason: txnproto.CannotLock}
 		ask := func(text string) Answer {
 			_, a := s.Ask(store, Source{Text: text}, nil)
@@ -89,11 +92,11 @@ func TestErrorUndoes(t *testing.T) {
 		}
 		ask("begin")
 		ask("insert into t values (2, 2)")
-		if a := ask("insert into t values (3, 3), (1, 1)"); a.Err == nil || a.Err.Code != UniqueViolation {
+		if a := ask("insert into t values (3, 3), (1, 1)"); a.Err == nil || a.Err.Code != diag.UniqueViolation {
 			t.Fatalf("a duplicate key: %v", a.Err)
 		}
 		a := ask("select id from t order by id")
-		if keeps && len(a.Rows) != 2 || !keeps && (a.Err == nil || a.Err.Code != FailedTransaction) {
+		if keeps && len(a.Rows) != 2 || !keeps && (a.Err == nil || a.Err.Code != diag.FailedTransaction) {
 			t.Errorf("keeps %v: %v, %v", keeps, a.Rows, a.Err)
 		}
 		a = ask("commit")
@@ -101,7 +104,7 @@ func TestErrorUndoes(t *testing.T) {
 			t.Errorf("keeps %v: commit ends with %v, want %v", keeps, a.Ends, want)
 		}
 		ask("begin")
-		if a := ask("select * from t for update nowait"); a.Err == nil || a.Err.Code != LockNotAvailable {
+		if a := ask("select * from t for update nowait"); a.Err == nil || a.Err.Code != diag.LockNotAvailable {
 			t.Errorf("a lock that is refused: %v", a.Err)
 		}
 	}
@@ -137,7 +140,7 @@ func TestRunAgain(t *testing.T) {
 // TestEveryAbortHasCode: the table covers all reasons.
 func TestEveryAbortHasCode(t *testing.T) {
 	for r := txnproto.NoReason + 1; r < txnproto.NumReasons; r++ {
-		var err error = AbortError(r)
+		var err error = diag.AbortError(r)
 		var e *Error
 		if !errors.As(err, &e) || len(e.Code) != 5 || e.Text == "" {
 			t.Errorf("%v: %v", r, err)

@@ -16,6 +16,3 @@ func Split(t Source) []Source { return ast.Split(t) }
 // Fill replaces each variable :name in a statement with value(name). It leaves strings, comments and
 // casts (::) unchanged.
 func Fill(text string, value func(name string) string) string { return ast.Fill(text, value) }
-
-// Skipped returns the length of the string literal, quoted identifier or comment at the start of s, or 0.
-func Skipped(s string) int { return ast.Skipped(s) }

@@ -13,6 +13,10 @@ import (
 //	RollbackTo(name int)                  // undoes the operations since that savepoint
 type Store = rowstore.Store
 
+// Memory is an in-memory Store for one transaction at a time. It refuses no operation except the insert of
+// an existing key. The zero value is empty.
+type Memory = rowstore.Memory
+
 // Answer is the result of a statement. It has these fields:
 //
 //	Rows [][]Value  // each with a value for each of Statement.Columns

@@ -3,6 +3,7 @@ package sql
 import (
 	"testing"
 
+	"interleave/internal/sql/diag"
 	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
@@ -40,14 +41,14 @@ insert into c values (1, 1, 1, 0), (9, 1, 9, 0);
 alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 	for _, c := range []struct {
 		first, second string
-		want          Code
+		want          diag.Code
 	}{
 		{"update c set n = 1", "delete from big where id = 2", ""},
 		{"update p set id = 5 where id = 1", "insert into c values (2, 2, 1)", ""},
-		{"insert into c values (2, 2)", "delete from big where id = 2", ForeignKeyViolation},
-		{"update c set u = 2", "update p set u = 3 where id = 2", ForeignKeyViolation},
-		{"delete from p where id = 1", "update c set n = 1", ForeignKeyViolation},
-		{"insert into p values (3, 3)", "insert into p values (4, 3)", UniqueViolation},
+		{"insert into c values (2, 2)", "delete from big where id = 2", diag.ForeignKeyViolation},
+		{"update c set u = 2", "update p set u = 3 where id = 2", diag.ForeignKeyViolation},
+		{"delete from p where id = 1", "update c set n = 1", diag.ForeignKeyViolation},
+		{"insert into p values (3, 3)", "insert into p values (4, 3)", diag.UniqueViolation},
 	} {
 		d := &Database{}
 		if _, err := d.Exec("schema", Source{Text: schema}, nil); err != nil {
@@ -71,7 +72,7 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 				final.Set(op.Key, op.Value, op.Kind != txnproto.Delete)
 			}
 		}
-		var got Code
+		var got diag.Code
 		if err := d.CheckConstraints(memoryView{rows: final}); err != nil {
 			got = err.Code
 		}

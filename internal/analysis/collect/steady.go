@@ -30,10 +30,3 @@ func (s *batches) transient(now event.Time) steady.Transient {
 	}
 	return steady.FindTransient(values, s.length)
 }
-
-// Precise reports whether the throughput at now is known precisely enough to stop the run: there are enough
-// commits and no initial transient, and the half-width of the confidence interval does not exceed most × mean.
-func (c *Collector) Precise(now event.Time, most float64) bool { return c.Series(now).Precise(most) }
-
-// HasTransient reports whether the throughput up to now has an initial transient.
-func (c *Collector) HasTransient(now event.Time) bool { return c.batches.transient(now).Length > 0 }

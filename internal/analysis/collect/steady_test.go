@@ -25,7 +25,7 @@ func TestTransientByHand(t *testing.T) {
 		s, end := series(1, c.commits...)
 		got := s.transient(end)
 		start, before, after := got.Length, got.Before, got.After
-		if start != c.start || before != c.before || after != c.after || (&Collector{batches: s}).HasTransient(end) != (c.start > 0) {
+		if start != c.start || before != c.before || after != c.after {
 			t.Errorf("%+v: %v txn/s for %v, then %v", c, before, start, after)
 		}
 	}
@@ -46,7 +46,7 @@ func TestPrecise(t *testing.T) {
 		{1, []uint64{500, 99, 99, 99, 99, 99, 99, 99, 99, 99}, 1, false},
 	} {
 		s, end := series(c.times, c.commits...)
-		if got := (&Collector{batches: s}).Precise(end, c.most); got != c.want {
+		if got := (&Collector{batches: s}).Series(end).Precise(c.most); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}

@@ -64,7 +64,7 @@ func NewSetting(controller *txnproto.Protocol, clocks, oracle bool) commit.Setti
 // KindNames returns the names of all kinds of messages in a run of p, indexed by kind.
 func KindNames(p *commit.Protocol) []string {
 	names := make([]string, commit.FirstKind)
-	copy(names, wire.AllKindNames())
+	copy(names, wire.KindNames())
 	for _, t := range p.Messages {
 		names = append(names, t.Name)
 	}

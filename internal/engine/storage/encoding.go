@@ -65,11 +65,9 @@ func (s Codec) AppendOld(b []byte) []byte {
 	return b
 }
 
-// ReadWatermark reads the first field that AppendOld wrote. Early formats lack it.
-func (s Codec) ReadWatermark(r *codec.Reader) { s.watermark = txnproto.Version(r.U64()) }
-
-// ReadOld reads what AppendOld wrote after the watermark. REQUIRES: ReadRows has been called.
+// ReadOld reads what AppendOld wrote. REQUIRES: ReadRows has been called.
 func (s Codec) ReadOld(r *codec.Reader) {
+	s.watermark = txnproto.Version(r.U64())
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
 		p := r.Put()
 		row, ok := s.rows.find(p.Key)

@@ -92,7 +92,6 @@ func (s *State) Restore(snapshot []byte) error {
 	*s = State{store: storage.Empty(s.store), staged: map[txnproto.TxnID]*Entry{}, applied: r.U64()}
 	rows := storage.Codec{Store: s.store}
 	rows.ReadRows(r)
-	rows.ReadWatermark(r)
 	rows.ReadOld(r)
 	for len(r.Rest) > 0 && !r.Bad {
 		e := readEntry(r)

@@ -29,19 +29,6 @@ func ProtocolTitle(protocol string) string {
 	return prose.Capitalized(name)
 }
 
-// FullName returns the full name of a protocol, followed by the name of one of its variants in a table, as in "two-phase
-// locking (2pl parallel)". It omits whichever of the two adds nothing.
-func FullName(protocol, variant string) string {
-	switch name := ProtocolName(protocol); {
-	case name == protocol:
-		return variant
-	case strings.EqualFold(name, variant):
-		return name
-	default:
-		return name + " (" + variant + ")"
-	}
-}
-
 // namePattern matches a word that may be the name of a protocol: one that opens a quotation, or that ends a phrase, as the
 // English word "to" does not. It also matches a flag with its value, which must stay as it is.
 var namePattern = lazyregexp.New("--\\S+ \\S+|`[\\w-]+[` ]|[\\w.=/-]*\\w(?:[,:;.)]+(?: |$)| under | and | \\(|$)")

@@ -224,7 +224,7 @@ func (r *Reader) tableRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted in
 // lockRows locks the other rows later.
 func (r *Reader) pathRows(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	lock := q.Locks[s.Relation]
-	locked := lock != nil && p.IsUniqueLookup() && !(r.run.Session.Options.ReadsFirst && len(s.Filters) > len(p.Equal))
+	locked := lock != nil && p.IsUniqueLookup()
 	var flags txnproto.SQLFlags
 	if !locked {
 		if lock != nil && lock.Wait == txnproto.WaitSkip && q.Limit != nil {

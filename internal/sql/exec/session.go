@@ -55,10 +55,25 @@ type Session struct {
 	clockFrozen                    bool
 }
 
-// SessionOptions are the rules of transaction control that a client can choose. The type Dialect of
-// package workloads/sql documents them.
+// SessionOptions are the rules of transaction control in which dialects differ.
 type SessionOptions struct {
-	KeepsTransaction, ReadsFirst, LocksRanges, SetsNext, CommitsLock, Refuses, BeginCommits, SaveBegins bool
+	// KeepsTransaction makes an error roll back only its statement. Otherwise all statements fail until
+	// the transaction is rolled back, entirely or to a savepoint.
+	KeepsTransaction bool
+	// LocksRanges makes a locking statement lock every record that it reads, and the gaps between them.
+	// Otherwise it locks only the rows that match.
+	LocksRanges bool
+	// SetsNext makes SET TRANSACTION outside a transaction apply to the next one, and SET SESSION
+	// TRANSACTION to all later ones.
+	SetsNext bool
+	// CommitsLock makes a commit lock the whole database. If it cannot, the transaction stays open.
+	CommitsLock bool
+	// Refuses makes BEGIN inside a transaction an error, and likewise COMMIT and ROLLBACK outside one.
+	// BeginCommits makes such a BEGIN commit the open transaction, and ignores SAVEPOINT outside one.
+	// With neither, the session continues, as PostgreSQL does after a warning.
+	Refuses, BeginCommits bool
+	// SaveBegins makes SAVEPOINT outside a transaction begin one, which commits when it is released.
+	SaveBegins bool
 }
 
 // txnState is the state that engines keep until a transaction ends. It is part of the session so that

@@ -8,19 +8,14 @@ import (
 	"interleave/txnproto"
 )
 
-// StatementHeader is what a client can see of a prepared statement.
-type StatementHeader struct {
+// Statement is a prepared statement. It can run any number of times, in any session.
+type Statement struct {
 	diag.Source
 	Verb Verb
 	// Level is the isolation level that BEGIN or SET TRANSACTION requests, or DefaultLevel.
 	Level txnproto.Level
 	// Mode is a MySQL or SQLite modifier that PostgreSQL lacks, such as "immediate" in BEGIN IMMEDIATE.
 	Mode string
-}
-
-// Statement is a prepared statement. It can run any number of times, in any session.
-type Statement struct {
-	StatementHeader
 	// Columns are the names of the result columns, or nil if there is no result.
 	Columns []string
 

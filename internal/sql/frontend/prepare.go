@@ -18,7 +18,7 @@ import (
 func (d *Database) Prepare(t diag.Source) (s *exec.Statement, err *diag.Error) {
 	defer d.reclassify(t, &err)
 	defer diag.Catch(&err)
-	s = &exec.Statement{StatementHeader: exec.StatementHeader{Source: t}}
+	s = &exec.Statement{Source: t}
 	c := d.newCompiler(s)
 	if d.blankComments(s) {
 		return s, nil

@@ -68,9 +68,9 @@ type setupCompiler struct {
 func (d *Database) prepareSetup(t diag.Source) (s *exec.Statement, err *diag.Error) {
 	defer d.reclassify(t, &err)
 	defer diag.Catch(&err)
-	s = &exec.Statement{StatementHeader: exec.StatementHeader{Source: t}}
+	s = &exec.Statement{Source: t}
 	c := d.newCompiler(s)
-	skipped := &exec.Statement{StatementHeader: exec.StatementHeader{Source: t, Verb: exec.Sets}, Command: func(*exec.Executor) {}}
+	skipped := &exec.Statement{Source: t, Verb: exec.Sets, Command: func(*exec.Executor) {}}
 	if strings.HasPrefix(t.Text, `\`) {
 		c.setup.checkMetaCommand()
 		return skipped, nil

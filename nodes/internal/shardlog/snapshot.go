@@ -12,31 +12,24 @@ import (
 	"interleave/txnproto"
 )
 
-// Snapshot layouts, each named after what it added. A snapshot's first byte is its layout, except
-// that layoutInitial was also written as 1.
+// The first byte of a snapshot says which optional sections it has.
 const (
-	layoutInitial  = iota
-	layoutVersions // old row versions; CommitTS and Watermark in entries
-	layoutCarried  // machine.carried
-	layoutAhead    // machine.Ahead and the store's watermark
-	layoutJournal  // machine.journal; only written if that is not empty
-	layoutClosed   // machine.closed, before a journal that may be absent; only written if that is not 0
-
-	snapshotFormat = layoutClosed
+	hasClosed  = 1 << iota // Machine.closed is not 0
+	hasJournal             // Machine.journal is not empty
 )
 
 func (m *Machine) rows() storage.Codec { return storage.Codec{Store: m.Store} }
 
 // snapshotHead returns the start of a snapshot. The rows follow it.
 func (m *Machine) snapshotHead() []byte {
-	layout := byte(layoutAhead)
-	switch {
-	case m.closed != 0:
-		layout = layoutClosed
-	case m.journal.size() > 0:
-		layout = layoutJournal
+	var sections byte
+	if m.closed != 0 {
+		sections |= hasClosed
 	}
-	return binary.LittleEndian.AppendUint64([]byte{layout}, m.index)
+	if m.journal.size() > 0 {
+		sections |= hasJournal
+	}
+	return binary.LittleEndian.AppendUint64([]byte{sections}, m.index)
 }
 
 // appendProtocolState appends the end of a snapshot: the state of atomic commit.
@@ -107,41 +100,27 @@ func (m *Machine) Snapshot(w io.Writer) error {
 	return err
 }
 
-// Restore replaces the state by one that Snapshot wrote, in this or an earlier format.
+// Restore replaces the state by one that Snapshot wrote. After an error, the state is unchanged.
 func (m *Machine) Restore(rd io.Reader) error {
 	b, err := io.ReadAll(rd)
 	if err != nil {
 		return fmt.Errorf("nodes: reading a snapshot: %w", err)
 	}
 	r := codec.Reader{Rest: b}
-	format := r.U8()
-	if format < layoutVersions || format > snapshotFormat {
-		return fmt.Errorf("nodes: snapshot of format %d, want 1 to %d", format, snapshotFormat)
+	sections := r.U8()
+	if sections > hasClosed|hasJournal {
+		return fmt.Errorf("nodes: snapshot begins with the byte %d, want 0 to %d", sections, hasClosed|hasJournal)
 	}
-	err = m.decode(r, format)
-	if err != nil && format == layoutVersions {
-		return m.decode(r, layoutInitial)
-	}
-	return err
-}
-
-// decode replaces the state only if r holds exactly one snapshot of the given layout.
-func (m *Machine) decode(r codec.Reader, layout uint8) error {
 	n := NewMachine(storage.Empty(m.Store))
 	n.index = r.U64()
 	n.rows().ReadRows(&r)
-	if layout >= layoutAhead {
-		n.rows().ReadWatermark(&r)
-	}
-	if layout >= layoutVersions {
-		n.rows().ReadOld(&r)
-	}
+	n.rows().ReadOld(&r)
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
-		e := readEntry(&r, layout)
+		e := readEntry(&r)
 		n.keep(&n.Prepared, &e, e.Puts).order = r.U64()
 	}
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
-		if e := readEntry(&r, layout); e.Kind == EntryKeep {
+		if e := readEntry(&r); e.Kind == EntryKeep {
 			n.keep(&n.Kept, &e, e.Puts)
 		} else {
 			n.keep(&n.Decided, &e, nil)
@@ -150,18 +129,18 @@ func (m *Machine) decode(r codec.Reader, layout uint8) error {
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
 		n.last = append(n.last, lastCommit{txnproto.RequestID(r.U64()), txnproto.TxnID(r.U64())})
 	}
-	for i := readCountIf(&r, layout >= layoutCarried); i > 0 && !r.Bad; i-- {
+	for i := r.U64(); i > 0 && !r.Bad; i-- {
 		n.carried = append(n.carried, txnproto.TxnID(r.U64()))
 	}
-	for i := readCountIf(&r, layout >= layoutAhead); i > 0 && !r.Bad; i-- {
-		e := readEntry(&r, layout)
+	for i := r.U64(); i > 0 && !r.Bad; i-- {
+		e := readEntry(&r)
 		n.ran++
 		n.keep(&n.Ahead, &e, e.Puts).order = n.ran
 	}
-	if layout >= layoutClosed {
+	if sections&hasClosed != 0 {
 		n.closed = txnproto.Timestamp(r.U64())
 	}
-	if layout == layoutJournal || layout > layoutJournal && len(r.Rest) > 0 {
+	if sections&hasJournal != 0 {
 		n.journal.read(&r)
 	}
 	if r.Bad || len(r.Rest) != 0 {
@@ -171,27 +150,14 @@ func (m *Machine) decode(r codec.Reader, layout uint8) error {
 	return nil
 }
 
-// readCountIf reads the length of a list that only some layouts have.
-func readCountIf(r *codec.Reader, present bool) uint64 {
-	if !present {
-		return 0
-	}
-	return r.U64()
-}
-
-func readEntry(r *codec.Reader, layout uint8) Entry {
+func readEntry(r *codec.Reader) Entry {
 	var e Entry
 	n := r.U32()
 	if uint64(n) > uint64(len(r.Rest)) {
 		r.Bad = true
 		return e
 	}
-	b := r.Take(int(n))
-	const afterFirstTS = 42
-	if layout == layoutInitial && len(b) >= afterFirstTS {
-		b = slices.Concat(b[:afterFirstTS], make([]byte, 16), b[afterFirstTS:]) // CommitTS, Watermark
-	}
-	if err := e.Decode(b); err != nil {
+	if err := e.Decode(r.Take(int(n))); err != nil {
 		r.Bad = true
 	}
 	return e

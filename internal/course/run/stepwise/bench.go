@@ -42,7 +42,7 @@ func NewBench(c BenchConfig) *Bench {
 		c.Params = c.Params.With(name, value)
 	}
 	config := nodes.Config{Workload: c.Workload, Protocol: c.Protocol, Params: c.Params, Installs: c.Installs, Blocks: c.Blocks}
-	if err := b.buildCluster(benchNetwork(wire.MsgKindNames[:]), config, nil); err != nil {
+	if err := b.buildCluster(benchNetwork(wire.KindNames()), config, nil); err != nil {
 		panic("stepwise: " + err.Error())
 	}
 	c.Clients.RPCTimeout = rpcTimeout
