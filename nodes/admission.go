@@ -107,7 +107,6 @@ func (q *admissionQueue) drop() {
 
 // AdmissionEffect reports whether Config.AdmitWhenIdle has delayed a transaction. It also counts the nodes that started
 // transactions without leading a shard. Their CPUs execute no operations, so they admit however busy the shards are.
-// It is part of the simulator's implementation.
 func AdmissionEffect(c *Cluster) (delayed bool, withoutShard int) {
 	for _, n := range c.nodes {
 		if q := n.admission; q != nil && q.used {

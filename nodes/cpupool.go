@@ -12,7 +12,7 @@ import (
 )
 
 // CPUPool is the CPUs of one node, or of one group of Config.SharedCPUs. A service is in no pool, because it has a
-// machine of its own. CPUPool is part of the simulator's implementation.
+// machine of its own.
 type CPUPool struct {
 	cpushare.Group
 	CPU *station.CPU
@@ -24,7 +24,7 @@ type CPUPool struct {
 	startingUntil event.Time
 }
 
-// CPUPools returns the pools in the order of their first members. It is part of the simulator's implementation.
+// CPUPools returns the pools in the order of their first members.
 func CPUPools(c *Cluster) []*CPUPool { return c.cpuPools }
 
 // newCPUPools returns all pools of a cluster, and the pool of each node.

@@ -2,8 +2,7 @@
 // replicas of shards. A Replication keeps each shard's log on its replicas, and each replica
 // applies it to a state machine: the versioned store and the durable state of atomic commit.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// build and run a cluster, use [interleave/sim].
+// To build and run a cluster, use [interleave/sim].
 //
 // This package routes messages to the shards' leaders and detects failures. The rest is in packages
 // that cannot reach the cluster:

@@ -53,7 +53,7 @@ func (cfg *Config) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) 
 }
 
 // Peek appends the latest committed rows in the range of op, without simulating a read. It reports false if the shard
-// has no leader. It is part of the simulator's implementation.
+// has no leader.
 func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool) {
 	leader, ok := c.Leader(s)
 	if ok {
@@ -62,8 +62,7 @@ func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) 
 	return rows, ok
 }
 
-// BlockedFor returns how long the operation of tx has been blocked at a shard, or 0 if it is not blocked. It is part of
-// the simulator's implementation.
+// BlockedFor returns how long the operation of tx has been blocked at a shard, or 0 if it is not blocked.
 func (c *Cluster) BlockedFor(s txnproto.ShardID, tx *txnproto.Info) time.Duration {
 	if l := c.serving[s]; l != nil {
 		return l.host.BlockedFor(tx)

@@ -87,7 +87,7 @@ type ReplicationStats struct {
 }
 
 // LogWaits says for how long log entries have waited for each limit of the log. The times are in nanoseconds, summed
-// over all entries. It is part of the simulator's implementation.
+// over all entries.
 type LogWaits struct {
 	Total    float64 // from the proposal until the leader has applied the entry; it includes the others
 	Batch    float64 // behind full batches; see Config.LogBatch

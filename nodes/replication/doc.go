@@ -2,8 +2,7 @@
 // Raft runs hashicorp/raft in virtual time, with elections, crashes and restarts. Quorum models
 // it with plain events in the absence of failures, and also serves for a single copy.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// choose how logs are replicated, use the setting "replication" of [interleave/sim/spec].
+// To choose how logs are replicated, use the setting "replication" of [interleave/sim/spec].
 //
 // Both follow the same steps. Sweeps and the fuzzer check that their results are equal:
 //

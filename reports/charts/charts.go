@@ -2,9 +2,6 @@
 // comes with a table of its data. The package's input is a reports.Overview, whose scenes and entries the caller
 // may filter, edit or build. The charts of the measures compute their values from Entry.Runs. Names, the marks for weak
 // isolation and unsteady runs, and the classes come from the other fields of an entry.
-//
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// draw charts, use the command "simulate report"; to read results, use [interleave/reports].
 package charts
 
 import (

@@ -18,7 +18,7 @@ import (
 	"interleave/internal/render/summary"
 )
 
-// Description returns the caption that goes with Figure. It is part of the simulator's implementation.
+// Description returns the caption that goes with Figure.
 func (c *Chart) Description() caption.Caption {
 	caveats, _ := c.subject.caveats()
 	d := caption.Caption{

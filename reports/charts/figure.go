@@ -15,7 +15,7 @@ import (
 const headingRoom = 16.0
 
 // Figure draws the chart for a paper, with its legend but without a title or notes, which are in its Description. It
-// returns the figure and its height. It is part of the simulator's implementation.
+// returns the figure and its height.
 func (c *Chart) Figure() (*draw.Canvas, float64) {
 	caveats, _ := c.subject.caveats()
 	legend, unfair := slices.Clone(c.Legend), unfairSides(caveats)

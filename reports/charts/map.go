@@ -18,7 +18,7 @@ import (
 	"interleave/reports/draw"
 )
 
-// Map is the chart of who wins where, in one metric. It is part of the simulator's implementation.
+// Map is the chart of who wins where, in one metric.
 type Map struct {
 	Chart
 	Metric   string // the heading of the metric
@@ -27,7 +27,7 @@ type Map struct {
 	Cells    []MapCell
 }
 
-// MapCell is the place of a configuration in Map.Screen. It is part of the simulator's implementation.
+// MapCell is the place of a configuration in Map.Screen.
 type MapCell struct {
 	Standing            *rank.Standing
 	Lines               []string // its settings and verdict, and then the value of each protocol
@@ -43,7 +43,7 @@ func (m *Map) Screen() (svg string, height float64) {
 }
 
 // Maps returns a map for each main metric, beginning with the ranked one. It returns nil unless rivals ran under
-// several swept settings. It is part of the simulator's implementation.
+// several swept settings.
 func (s *Set) Maps() (all []Map) {
 	if s.confs[0].Values == nil { // The caller has selected scenes.
 		return nil

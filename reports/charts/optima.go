@@ -41,8 +41,7 @@ func (s *Set) atBestValues() *Set {
 	return &best
 }
 
-// AtBestValues reports whether the chart has each protocol at its own best values. It is part of the simulator's
-// implementation.
+// AtBestValues reports whether the chart has each protocol at its own best values.
 func (c *Chart) AtBestValues() bool {
 	return len(c.subject.confs) > 0 && c.subject.confs[0].origins != nil
 }

@@ -76,7 +76,7 @@ func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
 func hasBacklog(v *reports.Entry) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
 
 // ShowsRecovery reports whether the comparison has an open loop with faults. Its time series then have the arrivals and the
-// backlog, and are its main charts. It is part of the simulator's implementation.
+// backlog, and are its main charts.
 func (s *Set) ShowsRecovery() bool { return anyVariant(hasBacklog, s.faultedConfigurations()...) }
 
 // OverTime draws time series of throughput and aborts over the measurement window. Both drop to zero while a shard

@@ -9,7 +9,7 @@ import (
 )
 
 // ForPaper is like New, for charts that are exported with Chart.Figure. They have the width that the layout asks for,
-// and the names that the literature has for the protocols. It is part of the simulator's implementation.
+// and the names that the literature has for the protocols.
 func ForPaper(o *reports.Overview) *Set {
 	var layout dimension.Layout
 	if o.View != nil {

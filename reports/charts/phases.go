@@ -15,8 +15,7 @@ import (
 	"interleave/reports/result"
 )
 
-// AllPhaseSeries is Chart.Of for the figure that stacks the time series of runs with phases. It is part of the simulator's
-// implementation.
+// AllPhaseSeries is Chart.Of for the figure that stacks the time series of runs with phases.
 const AllPhaseSeries = "phases"
 
 // phaseSeries is a time series of the runs with phases.
@@ -48,8 +47,7 @@ var (
 
 func changesOverTime(v *reports.Entry) bool { return v.Runs[0].ChangesOverTime() }
 
-// ShowsPhases reports whether the time series have phases, and are thus the main charts. It is part of the simulator's
-// implementation.
+// ShowsPhases reports whether the time series have phases, and are thus the main charts.
 func (s *Set) ShowsPhases() bool { return anyVariant(changesOverTime, s.confs...) }
 
 // phaseStep is a step of the time series that all runs of a variant have.

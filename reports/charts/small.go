@@ -10,8 +10,7 @@ import (
 // Main returns the four small charts of a report's first screen, for each of a sample of the panels. The first group has
 // the values of the answer's table: those of the configuration with the index focus, unless each protocol is at its own best
 // values. The first chart of a group has the ranking's metric, and a chart without values is left out. The charts have no
-// legends, but a group has one if it needs it. There are no groups if nothing committed. It is part of the simulator's
-// implementation.
+// legends, but a group has one if it needs it. There are no groups if nothing committed.
 func (s *Set) Main(focus int) []Group {
 	runs := runsIn(s.confs...)
 	var by []measure

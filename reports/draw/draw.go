@@ -9,9 +9,6 @@
 //	c.End()
 //	svg := c.SVG(draw.Width, 60, "Throughput of 2pl")   // the page must include draw.CSS()
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// draw charts, use the command "simulate report"; to read results, use [interleave/reports].
-//
 // A shape names classes, never colours. style.go defines the classes, for a light and a dark theme. No
 // meaning depends on colour alone: in greyscale, lines differ in their dashes and markers, and the
 // segments of bars in their lightness, hatching and letters.

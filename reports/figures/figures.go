@@ -1,9 +1,6 @@
 // Package figures writes the charts of a comparison as figures for a paper: each as SVG and PDF, with
 // its data as CSV. The figures have no titles or notes; one text file has the captions of all.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// write figures, use the command "simulate report --figures".
-//
 // The figures fit a column without scaling: by default they are 85 mm wide, with 8-point text. A figure of several
 // panels fits two columns. Dashes, markers and
 // letters duplicate the colours, for printing in greyscale. Equal results give equal bytes.

@@ -2,9 +2,6 @@
 // The charts are inline SVG, each with a table of its data. The page is fully readable without its
 // script, which adds pointer and keyboard interaction.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// write the page, use the command "simulate report --html".
-//
 // Equal results give equal bytes.
 package page
 

@@ -1,9 +1,6 @@
 // Package clock models loosely synchronized clocks. Each clock differs from virtual time by an offset that
 // never exceeds a bound.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To skew
-// the clocks of a run, use the setting "clock-skew" of [interleave/sim/spec].
-//
 // A clock's initial offset is uniformly distributed within the bound. It is derived from the seed and the
 // clock's index, so it is the same in every run with that seed, and proportional to the bound. Without
 // drift, the offset is constant. With drift, each clock gains or loses time at its own rate, which is

@@ -2,9 +2,6 @@
 // of one-way latency, and each directed link has a transmitter with limited bandwidth. Lost messages are
 // retransmitted, as by TCP, and a site can be cut off.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// configure the network of a run, use the setting "network" of [interleave/sim/spec].
-//
 // A message takes this path:
 //
 //	Send ── waits for the link's transmitter ── latency ── arrival: Handler(Arg)

@@ -1,9 +1,6 @@
 // Package programs compares two builds of the command simulate: what happens in their runs,
 // and how much processor time they take for them.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// compare two executables, use the command "simulate compare".
-//
 // The processes run in turn, in pairs. Wall time says little on a machine that does other
 // things, too, and a time from yesterday says little today.
 package programs

@@ -1,9 +1,6 @@
 // Package vtime runs ordinary goroutine code, with its channels, mutexes and timers, in virtual
 // time and with a deterministic result. The simulator uses it for hashicorp/raft.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// run hashicorp/raft in virtual time, use [interleave/sim].
-//
 // The code runs in a bubble of package testing/synctest. In a bubble, the clock of package time is
 // virtual, and advances only when every goroutine is durably blocked. One goroutine, the driver,
 // executes the function passed to [Run]. It gives the code one input at a time, waits until the

@@ -49,7 +49,7 @@ func Rules() []Rule {
 		{"execution-mode", "the engine asks package execmode how transactions execute", checkExecMode},
 		{"comment-names", "the fields and methods that the engine's comments name exist", checkCommentNames},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
-		{"public-packages", "each public package is either listed in the root package or kept for compatibility", checkPublicPackages},
+		{"public-packages", "the root package lists every package that the examples import", checkPublicPackages},
 		{"process", "library code changes no process-wide setting", checkProcessCalls},
 		{"skip-reason", "a skipped test says why", checkSkips},
 		{"text", "committed text has no machine-specific paths or unfinished-work markers", checkText},

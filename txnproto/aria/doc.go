@@ -8,8 +8,7 @@
 //	fallback.go      matches clients' retries with reruns
 //	branches.go, reservations.go, lockqueues.go    data structures
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Algorithm
 //

@@ -11,8 +11,7 @@
 //	waits.go       blocking and resuming transactions
 //	describe.go    the state as text
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Algorithm
 //

@@ -24,8 +24,7 @@
 //	broken-ssi-no-pivot           pivots of dangerous structures commit
 //	broken-calvin-out-of-turn     operations do not wait for their transaction's turn
 //
-// This package serves the simulator's own tests, and its API is kept for compatibility. To test a
-// protocol, use [interleave/txnproto/conformance].
+// To test a protocol, use [interleave/txnproto/conformance].
 package broken
 
 import (

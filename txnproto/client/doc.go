@@ -2,9 +2,6 @@
 // request at a time: it drives the request's program, sends its operations to the shard
 // leaders, commits, and retries after an abort.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// run clients against a cluster, use [interleave/sim].
-//
 // # The components of a session
 //
 // In this diagram, each component calls the components below it, and receives their replies in later events.

@@ -1,8 +1,7 @@
 // Package deterministic implements Calvin (Thomson, Diamond, Weng, Ren, Shao and Abadi, "Calvin:
 // Fast Distributed Transactions for Partitioned Database Systems", SIGMOD 2012).
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // Calvin orders transactions before it executes them. A transaction declares its read/write set
 // (its txnproto.Claims) to a sequencer. Each shard has one, which collects a batch per epoch,

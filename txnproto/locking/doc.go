@@ -1,7 +1,6 @@
 // Package locking implements two-phase locking (2PL) and its textbook variants.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Algorithm
 //

@@ -7,8 +7,7 @@
 //	softlocks.go   the uncommitted readers and writers of each row
 //	timestamps.go  each row's read and write timestamps
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Algorithm
 //

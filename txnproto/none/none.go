@@ -3,8 +3,7 @@
 // work on the same request and commit path, and the gap to it is the cost of isolation. The package
 // uses only the public interface of txnproto.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Guarantees
 //

@@ -1,7 +1,6 @@
 // Package optimistic implements optimistic concurrency control (OCC).
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // A transaction has three phases. In the read phase (Access) it reads committed rows without
 // locks, and the host buffers its writes. The validation phase (Prepare) tests whether it can be

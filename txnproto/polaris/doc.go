@@ -8,8 +8,7 @@
 //	txn.go, records.go, ranges.go  the state of transactions, rows and scans
 //	describe.go  that state as text
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Algorithm
 //

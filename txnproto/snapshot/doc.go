@@ -8,8 +8,7 @@
 //	ssi    each transaction       as si                            aborts a pivot
 //	mv2pl  read-only transaction  wait, then overwrite             the others lock their reads
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // Row locks, deadlock detection and lock timeouts are those of 2pl. Importing this package also
 // registers postgres and innodb, which its subpackages implement.

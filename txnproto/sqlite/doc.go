@@ -5,8 +5,7 @@
 //	controller.go   how an operation gets its lock, and what it reads
 //	busy.go         what becomes of a lock that is taken: SQLITE_BUSY, at once or after a while
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // # Rollback journal
 //

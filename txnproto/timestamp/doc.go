@@ -1,7 +1,6 @@
 // Package timestamp implements timestamp ordering (TO), with single and with multiple versions.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // Each attempt draws a unique timestamp, TS, when it begins, and the serial order is the order of
 // timestamps. For each item x, a shard keeps R-ts(x) and W-ts(x), the highest timestamps of a reader

@@ -1,8 +1,7 @@
 // Package wire defines the messages that clients and nodes exchange, the pool that they come from, and the
 // latency components that they accumulate.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. A
-// commit protocol defines and sends its own messages through [interleave/txnproto/commit].
+// A commit protocol defines and sends its own messages through [interleave/txnproto/commit].
 //
 // A message carries everything that its receiver needs, as on a real network. Messages are never serialized:
 // package nodes computes the size that each would have.

@@ -4,8 +4,7 @@
 //
 //	script ── parseScript ──> commands ── run ──> one transaction ── after ──> the next, or the end
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select it by setting "workload" to "sql" in [interleave/sim/spec].
+// Programs select it by setting "workload" to "sql" in [interleave/sim/spec].
 //
 // A request is one execution of a script, and can be several transactions. Variables and session
 // settings pass from each request to the client's next one. Unlike pgbench, a retry repeats only the

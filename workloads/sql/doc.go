@@ -5,8 +5,7 @@
 //	Database.Prepare  compiles a Statement
 //	Session.Run       runs it in a Store, and returns an Answer: rows, or an error
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// simulate SQL scripts, set "workload" to "sql" in [interleave/sim/spec].
+// To simulate SQL scripts, set "workload" to "sql" in [interleave/sim/spec].
 //
 // A Store is a transaction, such as a workloads.Tx or a Memory. A statement performs the same operations on the store
 // as the plan of a real server would: it looks rows up by primary key or by an index where it can, and scans ranges

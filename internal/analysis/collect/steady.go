@@ -6,7 +6,7 @@ import (
 	"interleave/sim/event"
 )
 
-// Series summarizes the batches of the window that ends at now. It is part of the simulator's implementation.
+// Series summarizes the batches of the window that ends at now.
 func (c *Collector) Series(now event.Time) steady.Series {
 	own := c.batches.confidence(now)
 	s := steady.Series{Commits: c.batches.commits(), Throughput: own.Throughput, Latency: own.LatencyNS, Transient: c.batches.transient(now)}

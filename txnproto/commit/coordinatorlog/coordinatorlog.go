@@ -1,7 +1,6 @@
 // Package coordinatorlog implements the coordinator log protocol (Stamos and Cristian, 1990, 1993).
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a commit protocol by name, with the setting "commit" of [interleave/sim/spec].
+// Programs select a commit protocol by name, with the setting "commit" of [interleave/sim/spec].
 //
 // A participant logs nothing when it votes. Its vote carries its writes, the coordinator's single
 // record holds the writes of all shards, and each participant logs its own when it receives the

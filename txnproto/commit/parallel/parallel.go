@@ -11,8 +11,7 @@
 //	coordinator ─► log                            Commit: explicitly committed
 //	coordinator ─ decision ─► participant         and on as in two-phase commit
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a commit protocol by name, with the setting "commit" of [interleave/sim/spec].
+// Programs select a commit protocol by name, with the setting "commit" of [interleave/sim/spec].
 //
 // A transaction is committed once its staging record and the Stage records of all listed writers are
 // durable. Locks are held until the commit is explicit, which is still two rounds: a participant that

@@ -1,8 +1,7 @@
 // Package detock implements Detock (Nguyen, Miller and Abadi, "Detock: High Performance Multi-region Transactions at
 // Scale", SIGMOD 2023). Package replica has the logs of the homes, and the execution in every region.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // A multi-home transaction goes directly to its homes, and so takes one round trip. Homes can then log such
 // transactions in different orders, which causes deadlocks:

@@ -1,8 +1,7 @@
 // Package slog implements SLOG (Ren, Li and Abadi, "SLOG: Serializable, Low-latency, Geo-replicated Transactions",
 // VLDB 2019). Package replica has the logs of the homes, and the execution in every region.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // A single-home transaction needs only the log of its home. Multi-home transactions are first put in a global order,
 // so that all homes log them in the same order, and no deadlock can form:

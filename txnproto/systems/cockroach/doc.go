@@ -1,7 +1,6 @@
 // Package cockroach models CockroachDB's serializable transactions.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // A client's gateway coordinates its transaction. It reads at readTS, from its hybrid logical clock, and
 // will commit at writeTS. An intent is a replicated, provisional write, and also a lock. The shard of the

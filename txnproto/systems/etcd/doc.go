@@ -10,8 +10,7 @@
 //	                                applies it: evaluates the guards, as each follower does
 //	succeeded, or fresh rows ◄─────
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // The parameters select one of four clients:
 //

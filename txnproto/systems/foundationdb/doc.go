@@ -10,8 +10,7 @@
 //	              ├─► all logs           sync the mutations ── later ──► storage servers
 //	              └─► sequencer          report the version as committed; then reply
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // The shards are the storage servers, and everything else is a commit.Service. When a service fails or
 // returns, the cluster controller ends the epoch: it locks the logs, takes their lowest version as the

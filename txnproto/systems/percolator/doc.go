@@ -2,8 +2,7 @@
 // extensions of them. The protocol percolator has the extensions off by default, and guarantees snapshot
 // isolation. The protocol tidb has them on, as a new cluster of TiDB 7.0 or later does.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // The client coordinates. It reads at start_ts from the oracle, buffers its writes, and then commits:
 //

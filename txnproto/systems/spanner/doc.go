@@ -1,8 +1,7 @@
 // Package spanner models the transactions of Spanner (Corbett et al., OSDI 2012, section 4). A shard is
 // a Paxos group.
 //
-// This package is built into the simulator, and its import path is kept for compatibility. Programs
-// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+// Programs select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
 //
 // A read-write transaction reads under shared locks with wound-wait, and buffers its writes. Its
 // client then drives two-phase commit:
