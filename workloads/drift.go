@@ -7,8 +7,8 @@ import "interleave/txnproto"
 // short to detect it: SmallBank then rolls back about two requests, and a long run several percent.
 // docs/evidence/simulator.md has the measurements.
 
-// Drifts reports whether a workload declares that it drifts, in an open or a closed loop. It is part of the simulator's
-// implementation.
+// Drifts reports whether a workload declares that it drifts, in an open or a closed loop. Only built-in workloads
+// declare it.
 func Drifts(w txnproto.Workload, openLoop bool) bool {
 	d, ok := w.(interface{ drifts(openLoop bool) bool })
 	return ok && d.drifts(openLoop)

@@ -11,8 +11,8 @@ import (
 // This file tells which parameters can have an effect: those of a workload, and those of a protocol under a workload.
 // Where values are invalid, everything counts as possible, so that New gets to report them.
 
-// ActionsOf returns all that the transactions of a workload may do with the given parameters. It is part of the
-// simulator's implementation.
+// ActionsOf returns all that the transactions of a workload may do with the given parameters. For a workload that does
+// not declare them, it returns every action.
 func ActionsOf(name string, given map[string]string) param.Actions {
 	info, ok := registered.Find(name)
 	if !ok || info.actions == nil {

@@ -65,9 +65,8 @@ type Clash struct {
 // Error implements error.
 func (c *Clash) Error() string { return c.Err.Error() }
 
-// Message returns the error with its references to settings, for the web UI.
-// It is part of the simulator's implementation.
-func (c *Clash) Message() message.Message { return message.Of(c.Err) }
+// Unwrap returns Err.
+func (c *Clash) Unwrap() error { return c.Err }
 
 func clashf(params []string, format string, args ...any) error {
 	return &Clash{params, message.Errorf(format, args...)}

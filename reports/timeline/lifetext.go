@@ -97,12 +97,10 @@ func omitted(attempts []*Attempt) []string {
 	return fill(indent, indent+"  ", fmt.Sprintf("… %d more (see --details): %s", len(attempts), strings.Join(parts, ", ")))
 }
 
-// Summary says how the request ended and where its time went, as Text does. It is part of the simulator's
-// implementation. REQUIRES: the request began.
+// Summary says how the request ended and where its time went, as Text does. REQUIRES: the request began.
 func (l *Life) Summary() []string { return l.summary(layout.Styler{}) }
 
-// Events describes the waits and the outcome of one of the request's attempts, as Text does. It is part of the
-// simulator's implementation.
+// Events describes the waits and the outcome of one of the request's attempts, as Text does.
 func (l *Life) Events(a *Attempt) []string { return l.events(layout.Styler{}, a, true) }
 
 // summary says how the request ended and where its time went.

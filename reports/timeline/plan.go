@@ -35,7 +35,7 @@ const (
 // no run has a measurement window.
 func NewPlan(o *reports.Overview) *Plan {
 	p := &Plan{}
-	if s := Focus(o); s != nil {
+	if s := focus(o); s != nil {
 		for _, e := range layout.Sampled(s.Entries, maxRuns) {
 			name := cmp.Or(e.Label, e.Name)
 			if !e.Serializable && s.Entries[0].Serializable {
@@ -60,10 +60,10 @@ func NewPlan(o *reports.Overview) *Plan {
 	return p
 }
 
-// Focus returns the configuration that the timeline shows: the one with the largest relative difference in
+// focus returns the configuration that the timeline shows: the one with the largest relative difference in
 // throughput between protocols, preferring configurations with a run in steady state. It returns nil if no
 // configuration has protocols to compare.
-func Focus(o *reports.Overview) *reports.Scene {
+func focus(o *reports.Overview) *reports.Scene {
 	const steadyBonus = 2 // the maximum of difference, so that steady state always takes precedence
 	var scene *reports.Scene
 	most := 0.0

@@ -15,7 +15,7 @@ func TestFocusPrefersSteadyState(t *testing.T) {
 	}
 	all := []reports.Scene{scene(50, true), scene(1, true), scene(90, false), scene(80, false)}
 	for i := range all {
-		if Focus(&reports.Overview{Scenes: all[:i+1]}) != &all[i] {
+		if focus(&reports.Overview{Scenes: all[:i+1]}) != &all[i] {
 			t.Errorf("scene %d is not preferred to the earlier ones", i)
 		}
 	}

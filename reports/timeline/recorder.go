@@ -56,10 +56,10 @@ func New(k Keeper) *Recorder { return &Recorder{keeper: k, known: make([]Who, re
 func (r *Recorder) Start(now event.Time) { r.start, r.started = now, true }
 
 // UseRetryBuffers declares that each of the clients may run other requests between the attempts of one; see
-// client.Config.RetryBuffer. The caller must then also call RequestEnded. It is part of the simulator's implementation.
+// client.Config.RetryBuffer. The caller must then also call RequestEnded.
 func (r *Recorder) UseRetryBuffers(clients int) { r.buffered = make([][]txnproto.RequestID, clients) }
 
-// RequestEnded records that a request will not be retried. It is part of the simulator's implementation.
+// RequestEnded records that a request will not be retried.
 func (r *Recorder) RequestEnded(e *client.RequestRecord) {
 	if k, ok := r.keeper.(requestKeeper); ok {
 		ended := *e

@@ -31,7 +31,6 @@ func ParseExercise(text string) (*Schedule, *notation.Exercise, error) {
 }
 
 // ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
-// It is part of the simulator's implementation.
 func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
 	return schedule.ParseSource(text)
 }

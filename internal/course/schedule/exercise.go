@@ -34,7 +34,6 @@ type parseResult struct {
 }
 
 // ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
-// It is part of the simulator's implementation.
 func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
 	source, err := parseSingle(text)
 	if s := source.schedule; s != nil {

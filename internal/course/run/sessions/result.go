@@ -5,8 +5,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// Event is the released form of a step of Result.Trace. A statement has one event, or two if it blocks: the first
-// has Waits set, and the second is Late and has the reply.
+// Event is a step of Result.Trace, as JSON has it. A statement has one event, or two if it blocks: the first has Waits
+// set, and the second is Late and has the reply.
 type Event struct {
 	Session string `json:"session"`
 	Step    string `json:"step,omitempty"` // its name in an isolation tester spec
@@ -24,7 +24,7 @@ type Event struct {
 	Error   string     `json:"error,omitempty"`
 }
 
-// eventsOf derives the released form of the steps.
+// eventsOf converts steps to events.
 func eventsOf(steps []trace.Step, sessions trace.Names) []Event {
 	var events []Event
 	for i := range steps {
@@ -64,7 +64,7 @@ type Result struct {
 	Order    []int   `json:"order"`
 	Events   []Event `json:"events"`
 	// Trace has the steps from which Events is derived. The transaction of a step is its session's index in
-	// SessionNames. Both are part of the simulator's implementation.
+	// SessionNames.
 	Trace        []trace.Step `json:"-"`
 	SessionNames trace.Names  `json:"-"`
 	// Impossible is set if the interleaving is infeasible: it has a step of a session that is blocked until a later step.

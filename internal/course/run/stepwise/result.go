@@ -176,7 +176,6 @@ type Result struct {
 	Server    string            `json:"server,omitempty"`    // the server that the protocol models, and how to select another
 	Notes     []string          `json:"notes,omitempty"`     // remarks on the run
 	// AnomalyNames has the usual name of each of Anomalies, such as write skew.
-	// It is part of the simulator's implementation.
 	AnomalyNames []string `json:"-"`
 
 	unwoken  []schedule.WaitEdge // if Stuck, the waits whose blockers have all ended

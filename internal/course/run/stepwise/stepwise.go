@@ -31,7 +31,7 @@ type Options struct {
 	Explain bool
 	// State keeps the locks, timestamps, versions and waits after each step in Result.Trace.
 	State bool
-	// Calls, unless nil, receives those of a protocol in a file, even if one fails. It is part of the simulator's implementation.
+	// Calls, unless nil, receives the calls of a protocol in a file, even if one of them fails.
 	Calls *calltrace.Log
 }
 

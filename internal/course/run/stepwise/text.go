@@ -75,7 +75,7 @@ func (t *report) timestamps() {
 }
 
 // FirstTimestamps returns those of the first attempts in ascending order, or nil if the protocol
-// has had no use for them. It is part of the simulator's implementation.
+// has had no use for them.
 func (r *Result) FirstTimestamps() []schedule.Timestamp {
 	if r.TimestampUse == TimestampsUnused || r.schedule == nil {
 		return nil
