@@ -3,7 +3,6 @@ package nodes
 import (
 	"fmt"
 	"strings"
-	"time"
 
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
@@ -91,10 +90,6 @@ func (c *Cluster) branches(yield func(txnproto.ShardID, host.BranchInfo) bool) {
 
 // BatchesHadChecks reports whether Config.BackgroundChecks has mattered to a message.
 func BatchesHadChecks(c *Cluster) bool { return c.shared.BatchesHadChecks }
-
-// LongestTimer returns the longest delay for which a controller or a commit protocol has set a timer, such as a lock
-// timeout, whether or not the timer has expired.
-func LongestTimer(c *Cluster) time.Duration { return c.shared.LongestTimer }
 
 // LostMethods names the optional methods that the controllers hide by embedding another; see txnproto.Wrapper.
 func LostMethods(c *Cluster) []string { return c.shared.LostMethods }

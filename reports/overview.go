@@ -90,7 +90,7 @@ func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(res
 func (by Ranking) NewOverview(results []*Result) *Overview {
 	c := rank.Compare(by.by, results)
 	v := &rank.View{Comparison: c}
-	v.Axis, _ = dimension.Longest(c.Points(), dimension.Dimension{}, false)
+	v.Axis, _ = dimension.Longest(c.Points(), dimension.Dimension{})
 	return by.overview(v, summary.Narrate(c, results, nil))
 }
 

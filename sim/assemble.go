@@ -303,7 +303,7 @@ func (r *run) makeClients(info workloads.Info) {
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
 		Overload: &clienthook.Overload{Surges: append(r.faults.plan.Surges(), r.timetable.surges()...), Deadlines: r.deadlines, AttemptTimeout: s.AttemptTimeout},
-		Changes:  &clienthook.Changes{Phases: r.timetable.load(), OwnHotSets: s.OwnHotSets()},
+		Changes:  &clienthook.Changes{Phases: r.timetable.load()},
 		Policies: r.policies,
 	}
 	setting := commitwire.NewSetting(r.protocol, r.stamping.NodeClocks != nil, s.Timestamps == client.FromOracle)

@@ -99,17 +99,17 @@ func TestFaultsDoNotHideStarvation(t *testing.T) {
 	}
 }
 
-func TestFormerRuleOfStarvation(t *testing.T) {
+func TestRuleThatStarvesAllLateRequests(t *testing.T) {
 	const queue = "protocol=2pl-woundwait theta=1.2 clients=64 warmup=0s requests=500 "
 	current := skewed(t, queue)
 	if current.StarvationRule() != result.RuleOvertaken || current.StarvedCount > 0 || !current.Overloaded {
 		t.Fatalf("%d starved, %+v", current.StarvedCount, current.Starvation)
 	}
 	given := fmt.Sprintf("starvation-after=%dns", current.Starvation.Threshold.AfterNS)
-	for _, former := range []string{"version=0.8.0", "starvation-rule=late", given} {
-		r := skewed(t, queue+former)
+	for _, late := range []string{"starvation-rule=late", given} {
+		r := skewed(t, queue+late)
 		if r.StarvationRule() != result.RuleLate || r.Starved != *current.Late || *r.Late != r.Starved || r.Digest != current.Digest {
-			t.Errorf("%s: starved %v, want %v; %+v", former, r.Starved, *current.Late, r.Starvation)
+			t.Errorf("%s: starved %v, want %v; %+v", late, r.Starved, *current.Late, r.Starvation)
 		}
 	}
 	if r := skewed(t, queue+given+" starvation-rule=overtaken"); r.StarvedCount > 0 || *r.Late != *current.Late {

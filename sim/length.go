@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/analysis/steady"
 	"interleave/internal/engine/clienthook"
-	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"
@@ -94,7 +93,6 @@ func (l *runLength) snapshot(open []client.OpenRequest) steady.Snapshot {
 	now := l.loop.Now()
 	s := steady.Snapshot{
 		Elapsed: l.driver.elapsed(), Totals: l.stats.Totals, Open: len(open), MeanAge: l.stats.meanAge(now, open),
-		LongestTimer: nodes.LongestTimer(l.window.cluster),
 		Window: steady.Window{
 			Length: now.Sub(l.window.from), Ended: l.clients.Ended() - l.window.endedBefore,
 			ByClass: slices.Clone(l.window.byClass), Uncontended: l.uncontended, Series: l.collector.Series(now),

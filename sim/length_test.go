@@ -94,29 +94,6 @@ func TestSteadyRunIsShortened(t *testing.T) {
 	}
 }
 
-// Calvin's lock waits take the share of latency at which two-phase locking thrashes.
-func TestFormerRuleShortensOnlyTheWarmupOfOrderedLocks(t *testing.T) {
-	const calvin = "stopping-rule=v1 protocol=calvin theta=0 ops=2 param=epoch=3ms "
-	if r := skewed(t, calvin+"clients=160"); r.WarmupNS > 200e6 || r.Committed != 6400 {
-		t.Errorf("%d requests after %d ns, want the default window after a short warm-up", r.Committed, r.WarmupNS)
-	}
-	if r := skewed(t, calvin+"clients=40 collapse-guard=always"); r.WarmupNS != 320e6 {
-		t.Errorf("with the guard, the warm-up is %d ns", r.WarmupNS)
-	}
-}
-
-func TestFormerRuleKeepsTheWarmupOfAnUnsettledRun(t *testing.T) {
-	for reason, settings := range map[string]string{
-		"throughput decays":      "protocol=to theta=0.99",
-		"locking may thrash":     "protocol=2pl theta=0 keys=600",
-		"a deadlock would stall": "protocol=2pl-timeout theta=0 param=lock-timeout=1s",
-	} {
-		if r := skewed(t, crowded+"stopping-rule=v1 requests=100 "+settings); r.WarmupNS != 800e6 {
-			t.Errorf("%s, but the warm-up is %d ns", reason, r.WarmupNS)
-		}
-	}
-}
-
 // With 130 requests in flight, the queue of a follower is a random walk. Runs of 300 s have a mean latency near 215 ms, and
 // the first 2,000 requests one of 22 ms.
 func TestGrowingQueueOfAFollowerIsMarked(t *testing.T) {

@@ -204,17 +204,10 @@ func TestMovingHotSetIsAsHotAsAFixedOne(t *testing.T) {
 	for _, protocol := range []string{"protocol=2pl-woundwait ", "protocol=2pl-nowait "} {
 		for _, length := range suite.Choose(t, []string{"duration=8s "}, []string{"duration=2s ", "duration=8s ", "duration=40s "}) {
 			fixed := runFields(t, hot+protocol+length+"distribution=hotspot").Throughput
-			for _, c := range []struct {
-				settings string
-				agrees   bool
-			}{{"workload-param=every=100", true}, {"workload-param=every=3s", true}, {"workload-param=every=100 hot-set=per-client", false}} {
-				if !c.agrees && (protocol != "protocol=2pl-nowait " || length == "duration=2s ") {
-					continue
-				}
-				moving := runFields(t, hot+protocol+length+"distribution=moving-hotspot "+c.settings).Throughput
-				t.Logf("%s%s%s: %.0f/s against %.0f/s", protocol, length, c.settings, moving, fixed)
-				if (math.Abs(moving/fixed-1) <= 0.15) != c.agrees {
-					t.Errorf("%s%s%s: %.0f/s against %.0f/s with a fixed hot set", protocol, length, c.settings, moving, fixed)
+			for _, every := range []string{"workload-param=every=100", "workload-param=every=3s"} {
+				moving := runFields(t, hot+protocol+length+"distribution=moving-hotspot "+every).Throughput
+				if math.Abs(moving/fixed-1) > 0.15 {
+					t.Errorf("%s%s%s: %.0f/s against %.0f/s with a fixed hot set", protocol, length, every, moving, fixed)
 				}
 			}
 		}

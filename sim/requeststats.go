@@ -44,7 +44,6 @@ func (s *requestStats) rejected() {
 func (s *requestStats) AttemptEnded(a *client.AttemptRecord) {
 	s.Observer.AttemptEnded(a)
 	s.Work += uint64(a.Ops) + 1
-	s.MostAttempts = max(s.MostAttempts, a.Attempt)
 	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
 		s.progress.attemptAborted(a.Reason)
 	}
@@ -61,7 +60,6 @@ func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.Response += response
 	s.Blocking += r.Blocked.Seconds()
 	s.Restarts += r.Restarting.Seconds()
-	s.Backoff += r.Parts[wire.PartBackoff].Seconds()
 	s.Queueing += (r.Parts[wire.PartAdmission] + r.Parts[wire.PartCPUQueue] + r.Parts[wire.PartDataDisk]).Seconds()
 	s.window.byClass[r.Class]++
 	s.responseSquared += float64(response * response)

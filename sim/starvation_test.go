@@ -96,7 +96,7 @@ func TestRareDelaysDoNotHideStarvation(t *testing.T) {
 			t.Errorf("%s: %d starved on uniform keys", rare, r.StarvedCount)
 		}
 	}
-	if old := skewed(t, "protocol=occ loss=0.01 version=0.8.0 requests=100").Starvation.Threshold; old.RareDelayNS != 0 {
-		t.Errorf("a pinned version has the threshold %+v", old)
+	if late := skewed(t, "protocol=occ loss=0.01 starvation-rule=late requests=100").Starvation.Threshold; late.RareDelayNS != 0 {
+		t.Errorf("the rule late has the threshold %+v", late)
 	}
 }

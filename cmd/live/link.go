@@ -181,7 +181,7 @@ func (l Link) Spec() (*spec.Spec, error) {
 		if slices.ContainsFunc(fields, func(f spec.Field) bool { return f.Name == set.Name && f.Outside }) {
 			return nil, fmt.Errorf("link: %s names a file: want a link without it", set.Name)
 		}
-		if err := s.Add(set.Name, set.Value); err != nil {
+		if err := s.AddStored(set.Name, set.Value); err != nil {
 			return nil, err
 		}
 	}

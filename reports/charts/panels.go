@@ -53,7 +53,7 @@ func (s *Set) stableTitle(conf *configuration, a dimension.Axis, rest dimension.
 			continue
 		}
 		// The names of released files also have the parameters that are not swept, and settings without a value.
-		withFixed := s.view.Layout.Former || a.Within == "" && s.view.Layout.X+s.view.Layout.Panels == ""
+		withFixed := a.Within == "" && s.view.Layout.X+s.view.Layout.Panels == ""
 		var params []string
 		run := conf.Variants[0].Runs[0]
 		for _, name := range run.Params(head) {

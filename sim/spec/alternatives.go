@@ -256,7 +256,7 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 		}
 	}
 	return slices.DeleteFunc(all, func(a Alternative) bool {
-		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, func(c Change) bool { return s.gives(r, c) }) || s.KeepsConstant(a.Changes[0].Name())
+		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, func(c Change) bool { return s.gives(r, c) })
 	})
 }
 

@@ -23,7 +23,6 @@ var withoutAlternatives = map[string]string{
 	"dedicated-clients":                   "it changes what the weights of the classes mean, and so the work that is compared",
 	"per-client":                          "it sets the length of a run",
 	"replication initial-leaders":         "they select how Raft is simulated; replicas varies the replication",
-	"hot-set":                             "per-client only repeats the runs of earlier releases",
 	"fault crash failure-detection":       "a fault plan is the subject of an experiment",
 }
 
@@ -112,12 +111,12 @@ func TestAlternativesOfZeros(t *testing.T) {
 	}
 }
 
-func TestFormerConstantsVaryOnlyInLaterVersions(t *testing.T) {
+func TestSettingsVaryUnderEveryVersion(t *testing.T) {
 	for _, name := range []string{"cpu-row", "local-latency", "gc-interval", "log-batch", "innodb.purge-delay"} {
-		for settings, want := range map[string]bool{"protocol=innodb": true, "protocol=innodb version=0.6.0": false} {
+		for _, settings := range []string{"protocol=innodb", "protocol=innodb version=0.6.0"} {
 			s, r := specWith(t, settings)
-			if got := slices.ContainsFunc(s.Alternatives(r), func(a Alternative) bool { return a.Changes[0].Name() == name }); got != want {
-				t.Errorf("%s: %s varies: %t, want %t", settings, name, got, want)
+			if !slices.ContainsFunc(s.Alternatives(r), func(a Alternative) bool { return a.Changes[0].Name() == name }) {
+				t.Errorf("%s: %s does not vary", settings, name)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func (a assignments) get(name string) string {
 		return strings.Join(a.paramPairs(f), "\n")
 	case a.has(name):
 		return strings.Join(a[name].values, ",")
-	case name == "protocol" && a.rowsChooseProtocols():
+	case name == "protocol" && a.has(rowsName):
 		return strings.Join(a.rowProtocols(), ",")
 	case f.Default == "":
 		return ""

@@ -13,13 +13,13 @@ func TestChangedParameterKeepsStoredIdentities(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pinned := firstRun(t, New(), "protocol=postgres version=0.9.0")
-	for name, r := range map[string]Run{"stored": stored, "pinned": pinned} {
+	given := firstRun(t, New(), "protocol=postgres param=wakeup-time=0s")
+	for name, r := range map[string]Run{"stored": stored, "given": given} {
 		if !strings.Contains(r.Command(), "postgres.wakeup-time=0s") || strings.Contains(r.Identity(), "wakeup-time") {
 			t.Errorf("%s: command %s, identity %s: want the former default only in the command", name, r.Command(), r.Identity())
 		}
 	}
-	if strings.Contains(current.Command(), "wakeup-time") || current.Identity() == pinned.Identity() {
+	if strings.Contains(current.Command(), "wakeup-time") || current.Identity() == given.Identity() {
 		t.Errorf("command %s, identity %s: want the current default only in the identity", current.Command(), current.Identity())
 	}
 }

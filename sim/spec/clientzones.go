@@ -10,7 +10,7 @@ import (
 
 // In client-zones, dc:2 can be the zone dc-2, or the zone dc with a weight of 2. Only the network can tell, so the
 // spec keeps the text, and the sweep resolves it for each run. A list is a list of plain names if it can be read
-// so, because that reading is older than weights.
+// so.
 const clientZonesName = "client-zones"
 
 var clientZonesSyntax = fmt.Sprintf("zone names joined by +, each with an optional integer weight from 1 to %d as in east:3+west:1, or %s", zones.MaxWeight, zones.All)
@@ -37,7 +37,7 @@ func parseClientZones(value string, known []string) (zones.List, error) {
 
 // resolveClientZones replaces the run's client-zones by the reading that applies on its network. It returns a note
 // if there is a second reading. An invalid value stays, for the validator to report.
-func (d defaults) resolveClientZones(r *Run) (note string) {
+func resolveClientZones(r *Run) (note string) {
 	if !namesZones(r.ClientZones) {
 		return ""
 	}
@@ -50,10 +50,10 @@ func (d defaults) resolveClientZones(r *Run) (note string) {
 	weighted, err := parseClientZones(text, net.Zones)
 	canWeigh := err == nil && weighted.Within(net.Zones)
 	switch {
-	case plain.Within(net.Zones) && !(canWeigh && d.upgrade.release.prefersZoneWeights):
+	case plain.Within(net.Zones):
 		r.ClientZones = plain.String()
-		if canWeigh && weighted.Weights != nil {
-			return fmt.Sprintf("%s: %s is read as the names %s; for weights, write %s", clientZonesName, text, plain, withoutZoneNames(weighted, net.Zones))
+		if weights, isAmbiguous := unambiguousWeights(text, r.Network); isAmbiguous {
+			return fmt.Sprintf("%s: %s is read as the names %s; for weights, write %s", clientZonesName, text, plain, weights)
 		}
 	case canWeigh:
 		r.ClientZones = weighted.String()
@@ -64,6 +64,20 @@ func (d defaults) resolveClientZones(r *Run) (note string) {
 		}
 	}
 	return ""
+}
+
+// unambiguousWeights reports whether text can be read both as names and as weights on a network. If so, it returns the same
+// proportions in a form that can only be weights.
+func unambiguousWeights(text, network string) (weights string, isAmbiguous bool) {
+	net, err := netsim.Preset(network, 1)
+	if err != nil {
+		return "", false
+	}
+	list, err := parseClientZones(text, net.Zones)
+	if err != nil || list.Weights == nil || !list.Within(net.Zones) || !zones.ParseList(text).Within(net.Zones) {
+		return "", false
+	}
+	return withoutZoneNames(list, net.Zones).String(), true
 }
 
 // withoutZoneNames scales the weights of a list until it can no longer be read as a list of known names.

@@ -25,7 +25,7 @@ func TestNumberAfterAColonInClientZones(t *testing.T) {
 		{dc, "dc:3+dc-2", "dc:3+dc-2:1", ""},
 		{dc, "dc:2+east:1", "dc:2+east:1", "the number after dc is read as a weight; for the zone, write dc-2"},
 		{both, "dc:4+east:2", "dc:4+east:2", ""},
-		{both + "version: 0.5.0\n", "dc:2+east:1", "dc:2+east:1", "read as a weight"},
+		{both + "version: 0.5.0\n", "dc:2+east:1", "dc:4+east:2", ""},
 		// Neither release accepted these.
 		{tokyo, "tokyo:1+tokyo:2:3", "tokyo-1:1+tokyo-2:3", ""},
 		{tokyo + "version: 0.5.0\n", "tokyo:1", "tokyo-1", ""},
@@ -41,7 +41,7 @@ func TestNumberAfterAColonInClientZones(t *testing.T) {
 				t.Fatalf("%s: %v", text, err)
 			}
 			notes := strings.Join(s.Notes(), "\n")
-			if runs[0].ClientZones != c.want || !strings.Contains(notes, c.note) || c.note == "" && strings.Contains(notes, clientZonesName) {
+			if runs[0].ClientZones != c.want || !strings.Contains(notes, c.note) || c.note == "" && strings.Contains(notes, "is read as") {
 				t.Errorf("%s%s: read as %s with the notes %q, want %s and %q", c.spec, c.zones, runs[0].ClientZones, notes, c.want, c.note)
 			}
 			text = s.YAML()

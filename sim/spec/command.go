@@ -92,16 +92,19 @@ func (c *commandLine) text(subcommand string, nameOf func(string) string) string
 // writeSettings writes a flag for each changed setting, except extend.
 func (c *commandLine) writeSettings() {
 	for i := range fieldTable {
-		f := &fieldTable[i]
-		switch value := f.get(c.run); {
-		case !c.needsFlag(f, value):
-		case f.Kind == KindMap:
-			for pair := range strings.SplitSeq(value, "\n") {
-				c.writeFlag(f.Name, pair)
-			}
-		default:
-			c.flags = append(c.flags, commandFlag{f.Name, value, f.Kind == KindBool})
+		c.writeSetting(&fieldTable[i])
+	}
+}
+
+func (c *commandLine) writeSetting(f *Field) {
+	switch value := f.get(c.run); {
+	case !c.needsFlag(f, value):
+	case f.Kind == KindMap:
+		for pair := range strings.SplitSeq(value, "\n") {
+			c.writeFlag(f.Name, pair)
 		}
+	default:
+		c.flags = append(c.flags, commandFlag{f.Name, value, f.Kind == KindBool})
 	}
 }
 
@@ -148,7 +151,16 @@ func (r *Run) Identity() string {
 	// and changed defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
 	// those defaults were introduced.
 	c := commandLine{run: r.withBaselineParams(), defaultOf: func(f *Field, r *Run) string { return cmp.Or(f.baselineDefault(), f.commonDefaultIn(r)) }}
-	c.writeSettings()
+	for i := range fieldTable {
+		f := &fieldTable[i]
+		c.writeSetting(f)
+		// Two retired settings keep their places.
+		if f.Name == phasesName && r.movesHotSet() {
+			c.writeFlag(hotSetName, "shared")
+		} else if f.Name == runLengthName && r.hasStoppingRule() {
+			c.writeFlag(stoppingRuleName, "v2")
+		}
+	}
 	id := c.text("run", names.Resolve)
 	if extend := r.Get("extend"); extend != extendNone {
 		id += " --extend " + extend

@@ -24,7 +24,7 @@ type defaults struct {
 
 func defaultsOf(given assignments) defaults {
 	d := defaults{given: given, upgrade: upgraderOf(given)}
-	if !given.has("protocol") && given.rowsChooseProtocols() {
+	if !given.has("protocol") && given.has(rowsName) {
 		d.protocols = given.rowProtocols()
 	}
 	return d
@@ -123,8 +123,6 @@ func (d defaults) complete(r *Run) error {
 	d.chooseExtension(r)
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
-	d.chooseStoppingRule(r)
-	d.chooseCollapseGuard(r)
 	d.chooseStarvationRule(r)
 	return nil
 }
@@ -146,7 +144,6 @@ func (d defaults) setAgain(name string, r *Run) {
 }
 
 // keepSmallBankMix gives SmallBank its default mix in a sweep whose parameter transactions is meant for TPC-C.
-// Such a sweep was valid before SmallBank had the parameter.
 func (d defaults) keepSmallBankMix(r *Run) {
 	const name = "transactions"
 	if mix := r.WorkloadParam[name]; mix != "" && r.Workload == "smallbank" && slices.Contains(d.given["workload"].values, "tpcc") {

@@ -92,7 +92,7 @@ func (d defaults) chooseExtension(r *Run) {
 	warmup, requests := !d.given.has("warmup"), !d.given.has("requests")
 	if d.given.has("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if d.upgrade.formerDefault("extend", r) == extendNone || d.given.hasPlanOrDetection() {
+	} else if d.given.hasPlanOrDetection() {
 		// Runs with faults or failure detection are never extended, and the others of their sweep must be comparable with them.
 		warmup, requests = false, false
 	}

@@ -77,14 +77,6 @@ func TestAssignedLengthsAreFixed(t *testing.T) {
 	}
 }
 
-func TestOlderPrintedSpecKeepsItsLengths(t *testing.T) {
-	r := loaded(t, unversionedHeader+"\nprotocol: to\n#requests: 2000\n#warmup: 100ms\n#starvation-attempts: 10\n")
-	// The name of a stored run is a hash of this text.
-	if got, want := r.Identity(), "simulate run --protocol to --distribution uniform"; got != want {
-		t.Errorf("%s, want %s", got, want)
-	}
-}
-
 func TestSweepOfFailureDetectionHasEqualWindows(t *testing.T) {
 	if r := firstRun(t, New(), "failure-detection=false,true"); r.FailureDetection || r.ExtendsWarmup() || r.ExtendsRequests() {
 		t.Errorf("%s extends %s, want none, like the run with failure detection", r.Command(), r.Get("extend"))

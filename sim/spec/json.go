@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/internal/base/settingtable"
 	"interleave/workloads/pgbench"
 )
 
@@ -38,7 +39,7 @@ func (r Run) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads the output of MarshalJSON. Absent settings get their defaults, or the values
-// that match the releases without them. It does not validate the run.
+// that match the releases without them. It ignores the settings that no longer exist, and does not validate the run.
 func (r *Run) UnmarshalJSON(data []byte) error {
 	var raw map[string]json.RawMessage
 	if err := json.Unmarshal(data, &raw); err != nil {
@@ -69,6 +70,10 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			return err
 		}
 	}
+	for _, row := range settingtable.Retired {
+		delete(raw, row.Name)
+	}
+	r.migrateCalvinCommit()
 	if len(raw) > 0 {
 		return fmt.Errorf("spec: unknown field %q", sortedKeys(raw)[0])
 	}

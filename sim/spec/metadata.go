@@ -65,12 +65,9 @@ const noFigures = "none"
 func figureChoices() []string { return append(chartkind.All(), noFigures) }
 
 // Figures returns the kinds of chart to write to an output directory: those that the spec names, or else the default
-// ones of its version.
+// ones.
 func (s *Spec) Figures() []string {
 	kinds := s.Get("figures")
-	if former := upgraderOf(s.given).release.figures; former != "" && !s.given.has("figures") {
-		kinds = former
-	}
 	if kinds == noFigures {
 		return nil
 	}
@@ -88,10 +85,6 @@ func (s *Spec) needsTimeSeries() bool {
 	runs, _ := s.Expand() // an invalid spec has no figures
 	return slices.ContainsFunc(runs, func(r Run) bool { return r.ChangesOverTime() || r.Rate > 0 && r.HasFaults() })
 }
-
-// HasFormerCharts reports whether the spec's version is from before any parameter could be the x-axis of a chart. Such a
-// spec keeps the names of its figure files. It is part of the simulator's implementation.
-func (s *Spec) HasFormerCharts() bool { return !s.given.hasDimensions() }
 
 const togetherName = "together"
 

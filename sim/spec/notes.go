@@ -21,6 +21,9 @@ type notes struct {
 	// Parameters are validated only once the runs are known, so the list is kept to explain a later error.
 	ambiguous []ambiguousParam
 	readings  []quantity.Ambiguity
+	// formerRules has the ignored rules of earlier releases, as NAME=VALUE. One message, at formerRulesAt, lists them all.
+	formerRules   []string
+	formerRulesAt int
 }
 
 // Ambiguities returns the lists of numbers that Notes warns of. It is part of the simulator's implementation.
@@ -48,6 +51,19 @@ func (n *notes) addf(format string, args ...any) {
 		n.added[text] = true
 		n.messages = append(n.messages, note)
 	}
+}
+
+// addFormerRule adds NAME=VALUE to the note on the rules that are ignored.
+func (n *notes) addFormerRule(rule string) {
+	if slices.Contains(n.formerRules, rule) {
+		return
+	}
+	if n.formerRules == nil {
+		n.formerRulesAt = len(n.messages)
+		n.messages = append(n.messages, nil)
+	}
+	n.formerRules = append(n.formerRules, rule)
+	n.messages[n.formerRulesAt] = message.Text("ignoring former rules, so results may differ from those of earlier versions: " + strings.Join(n.formerRules, " "))
 }
 
 // addAmbiguous notes that a value of f was parsed as a sweep, although it may be a single value.

@@ -19,6 +19,9 @@ import (
 // setParam sets a protocol or workload parameter. Each text is a value, a list or a range.
 func (p *parser) setParam(f *Field, name string, texts []string, add bool) error {
 	name, def := f.paramNamed(strings.TrimSpace(name), texts)
+	if p.migration != nil && f.Name == "param" && isCalvinCommit(name) {
+		return p.migration.setCalvinCommit(*p, texts)
+	}
 	if f.Name == "workload-param" && shorthands[name] {
 		return p.setAll(name, texts, add) // the parameter has a setting of its own
 	}

@@ -110,11 +110,11 @@ func (a assignments) sweeps(key string) bool {
 	return len(a[key].values) > 1 && !slices.ContainsFunc(a[togetherName].values, func(name string) bool { return assignmentKey(name) == key })
 }
 
-// mergeIdleRuns returns the runs that 0.10.0 made of a sweep, which its stored experiments and links must keep. That release
-// removed all idle parameters from a run if one of them was swept, and kept one of the runs that were then equal.
+// mergeIdleRuns removes all idle parameters from a run if one of them is swept, and keeps one of the runs that are
+// then equal.
 func (s *Spec) mergeIdleRuns(runs []Run) (merged []Run) {
-	wasRefused := slices.ContainsFunc(usage{s.given, runs}.idleParams(), func(p *idleParam) bool { return p.everywhere && s.given.sweeps(p.key) })
-	if wasRefused || s.given.has(rowsName) || !s.given.givesConditionalParam() {
+	neverUsed := slices.ContainsFunc(usage{s.given, runs}.idleParams(), func(p *idleParam) bool { return p.everywhere && s.given.sweeps(p.key) })
+	if neverUsed || s.given.has(rowsName) || !s.given.givesConditionalParam() {
 		return runs
 	}
 	seen := map[string]bool{}

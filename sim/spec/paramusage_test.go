@@ -16,13 +16,10 @@ func TestParametersWithoutEffect(t *testing.T) {
 		{after + ", detect: wait}", "", 2, ""},
 		{after + ", detect: [immediate, wait]}", "", 4, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
 		{after + ", detect: wait}", "detect=probe", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=probe; it needs detect=wait"},
-		{after + ", detect: [immediate, wait]}\nversion: 0.10.0", "", 3, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
-		{after + ", detect: wait}\nmix: [a, c]\nversion: 0.10.0", "", 3, "param 2pl.detect-after=10ms,1s has no effect with this workload"},
-		{after + "}\nversion: 0.10.0", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
-		{after + "}\nversion: 0.9.0", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
+		{after + ", detect: wait}\nmix: [a, c]", "", 4, "param 2pl.detect-after=10ms,1s has no effect with this workload"},
 		{"", "detect-interval=1s", 1, "param detect-interval=1s has no effect with detect=immediate; it needs detect=interval"},
 		{"", "detect-interval=100ms", 1, ""},
-		{"rows: [Late = 2pl detect-after=1s]\nversion: 0.10.0", "", 1, "in the row Late, param 2pl.detect-after=1s has no effect with detect=immediate; it needs detect=wait"},
+		{"rows: [Late = 2pl detect-after=1s]", "", 1, "in the row Late, param 2pl.detect-after=1s has no effect with detect=immediate; it needs detect=wait"},
 		{"", "savepoint-locks=release,keep", 2, "param savepoint-locks=release,keep has no effect with this workload; it needs a workload with savepoints, such as ycsb with undo"},
 		{"workload-param: {scan-length-max: [5, 50]}", "", 2, "workload-param scan-length-max=5,50 has no effect with this workload; it needs a mix with scans"},
 		{"workload-param: {scan-length-min: 200, scan-length-max: [300, 400]}\nscan: [0, 0.5]", "", 4, "workload-param scan-length-max=300,400 has no effect with this workload"},
@@ -53,12 +50,12 @@ func TestParametersWithoutEffect(t *testing.T) {
 
 func TestParametersThatDisableEachOtherAreNotBothDropped(t *testing.T) {
 	s := New()
-	if err := s.Load("file", []byte("version: 0.10.0\nprotocol: polaris\ndistribution: uniform\nparam: {raise-every: [0, 1], max-priority: [0, 5]}")); err != nil {
+	if err := s.Load("file", []byte("protocol: polaris\ndistribution: uniform\nparam: {raise-every: [0, 1], max-priority: [0, 5]}")); err != nil {
 		t.Fatal(err)
 	}
 	runs, err := s.Expand()
 	var got []string
-	for _, r := range runs {
+	for _, r := range s.mergeIdleRuns(runs) {
 		got = append(got, r.Param["polaris.raise-every"]+"/"+r.Param["polaris.max-priority"])
 	}
 	if want := "/0 0/ 1/5"; err != nil || strings.Join(got, " ") != want {

@@ -18,6 +18,8 @@ type parser struct {
 	given  assignments
 	notes  *notes
 	files  inputFiles
+	// migration is nil unless the text is stored, and so may be from an earlier release.
+	migration *migration
 }
 
 // set assigns a value, a list or a range to a setting. With add, it keeps the earlier values from
@@ -37,6 +39,11 @@ func (p *parser) setKey(key, value string) error {
 // setAll is like set for several texts, such as the entries of a YAML list.
 func (p *parser) setAll(name string, texts []string, add bool) error {
 	name = names.Resolve(name)
+	if p.migration != nil {
+		if texts = p.migration.withoutRetired(name, texts, p.notes); len(texts) == 0 {
+			return nil
+		}
+	}
 	f, err := fieldNamed(name)
 	if err != nil {
 		return err

@@ -140,12 +140,3 @@ func TestEveryTakesCountsAndDurations(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 }
-
-func TestStoredRunsKeepTheirOwnHotSets(t *testing.T) {
-	for version, want := range map[string]bool{"0.9.0": true, "0.10.0": true, "0.11.0": false} {
-		r, err := StoredRun([]byte(`{"protocol":"2pl","distribution":"moving-hotspot"}`), version)
-		if err != nil || r.OwnHotSets() != want {
-			t.Errorf("%s: own hot sets %t, %v", version, r.OwnHotSets(), err)
-		}
-	}
-}

@@ -15,7 +15,7 @@ import (
 const printedHeader = `# The version pins the defaults. Lines that begin with # show those in effect;
 # remove the # to change one.`
 
-// YAML returns the spec as a file that produces the same runs in this and every later release. The
+// YAML returns the spec as a file that describes the same experiment in this and every later release. The
 // file has the version, the given settings and, as comments, the defaults that the runs use.
 func (s *Spec) YAML() string { return s.printer().file() }
 

@@ -16,39 +16,18 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// A release records how the specs of one version differ from those of the next. upgrade.go applies these facts.
+// A release records how the specs of one version differ from those of the next. The upgrader applies these facts.
+// Where a spec has changed its meaning, Spec.migrate rewrites it.
 type release struct {
 	version string
 	// protocols are the built-in protocols that the release added. Those of the current one need not be listed.
 	protocols string
 	// defaults are those that the next release changed. They apply to this release and to all earlier ones.
 	defaults []formerDefault
-	// constants are the settings and parameters that the next release made of constants; see Spec.KeepsConstant.
-	constants string
-
-	// The remaining fields describe behaviour that is not the default of a setting. They apply only to the releases
-	// that set them.
-
-	figures string // those that --out wrote unless the spec named others; "" for the current default
-
-	ownYCSBDistributions bool // the skewed distributions of a ycsb-file differed from those of YCSB
-	ignoresForcedPages   bool // page-writes=commit was accepted, and ignored, where it cannot take effect
-	prefersZoneWeights   bool // in client-zones, dc:2 was a weight even if the network had a zone dc-2
-	fixedTuningWindows   bool // tune screened with the minimum window, and gave every later run 2.5 times that
-	mergesIdleRuns       bool // a sweep had one run for all values of a parameter without effect
-}
-
-// hasDimensions reports whether the spec's release treats everything that is swept alike. Before 0.7, a named row only selected
-// among the runs of the sweep, and most parameters could not be the x-axis of a chart.
-func (a assignments) hasDimensions() bool {
-	return a.releaseIndex() > slices.IndexFunc(releases, func(r release) bool { return r.version == lastWithoutDimensions })
-}
-
-const lastWithoutDimensions = "0.6.0"
-
-// predates reports whether the spec's version is older than a release.
-func (a assignments) predates(version string) bool {
-	return a.releaseIndex() < slices.IndexFunc(releases, func(r release) bool { return r.version == version })
+	// rules are the values that stand for a bug, or for a way to measure or to stop, which the next release replaced.
+	// They describe the stored runs of this release and of all earlier ones, but a spec's version does not select them.
+	// Some belong to retired settings.
+	rules []formerDefault
 }
 
 // A formerDefault is the default that a setting had in a release. For a setting that the release lacked, it is the
@@ -61,7 +40,7 @@ type formerDefault struct {
 
 // releases is in ascending order. The last is the version of this build.
 //
-// To change a default, add its old value to the previous release. To start a new version, list the protocols that the
+// To change a default, add its old value to the defaults or the rules of the previous release. To start a new version, list the protocols that the
 // last one added, and append a row.
 var releases = []release{{
 	version: "0.1.0",
@@ -76,13 +55,8 @@ var releases = []release{{
 		{"mpl-keep", "true", nil},
 		{"cpu-check", "0s", nil},
 		{"cpu-step", "0s", nil},
-		{"requests", "2000", lengthScalesWithClients},
-		{"warmup", "100ms", lengthScalesWithClients},
 	},
-	ownYCSBDistributions: true,
-	figures:              noFigures,
-	ignoresForcedPages:   true,
-	fixedTuningWindows:   true,
+	rules: []formerDefault{{"requests", "2000", lengthScalesWithClients}, {"warmup", "100ms", lengthScalesWithClients}},
 }, {
 	version:   "0.2.0",
 	protocols: "innodb postgres sqlite",
@@ -90,18 +64,11 @@ var releases = []release{{
 		{"distribution", "scrambled-zipfian", func(_ assignments, r *Run) bool {
 			return workloads.CoreDistribution(r.WorkloadParam["mix"]) == "ycsb-zipfian"
 		}},
-		{"extend", extendNone, nil},
 		{pgbench.StartName, formerStart, nil},
 	},
-	ownYCSBDistributions: true,
-	figures:              noFigures,
-	ignoresForcedPages:   true,
-	fixedTuningWindows:   true,
+	rules: []formerDefault{{"extend", extendNone, func(_ assignments, r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }}},
 }, {
-	version:            "0.3.0",
-	figures:            noFigures,
-	ignoresForcedPages: true,
-	fixedTuningWindows: true,
+	version: "0.3.0",
 }, {
 	version:   "0.4.0",
 	protocols: "aria bamboo cockroach etcd foundationdb maat none percolator polaris spanner",
@@ -113,7 +80,6 @@ var releases = []release{{
 		{"leaders", byNode, zonesChangePlacement},
 		{batchChecksName, checksBackground, nil},
 		{initialLeadersName, leadersPreset, nil},
-		{runLengthName, lengthSingle, func(a assignments, r *Run) bool { return a.hasPooledSeeds() && r.ExtendsRequests() }},
 		{serviceFailoverName, "false", nil},
 		{"2pl-woundwait.queue", "fifo", nil},
 		{"spanner.queue", "fifo", nil},
@@ -124,9 +90,7 @@ var releases = []release{{
 			return pessimistic
 		}},
 	},
-	ignoresForcedPages: true,
-	fixedTuningWindows: true,
-	figures:            figuresWithoutCDF,
+	rules: []formerDefault{{runLengthName, lengthSingle, func(_ assignments, r *Run) bool { return r.PoolsSeeds() }}},
 }, {
 	version:   "0.5.0",
 	protocols: "detock slog tidb",
@@ -138,48 +102,47 @@ var releases = []release{{
 		{"cpu-schedule", "0s", nil},
 		{followersName, followersNext, nil},
 		{lossRecoveryName, recoveryTimeout, nil},
-		{shortenName, "false", nil},
 	},
-	prefersZoneWeights: true,
-	fixedTuningWindows: true,
-	figures:            figuresWithoutCDF,
+	rules: []formerDefault{{shortenName, "false", nil}},
 }, {
 	version: "0.6.0",
 	defaults: []formerDefault{
 		{localLatencyName, "10µs", nil},
 		{failureDetectionName, "false", func(a assignments, _ *Run) bool { return a.plansFailures() }},
 	},
-	constants: "cpu-row local-latency gc-interval log-batch detock.probe-interval innodb.purge-delay sqlite.busy-sleep",
-	figures:   figuresWithoutCDF,
 }, {
-	version:   "0.7.0",
-	defaults:  []formerDefault{{logWritesName, writesAsync, nil}, {collapseGuardName, guardAlways, nil}},
-	constants: "log-writes rpcs-in-flight",
-	figures:   figuresWithoutMap,
+	version:  "0.7.0",
+	defaults: []formerDefault{{logWritesName, writesAsync, nil}},
+	rules: []formerDefault{{collapseGuardName, "always", func(_ assignments, r *Run) bool {
+		return r.Rate == 0 && r.ExtendsRequests() && (r.PoolsSeeds() || r.ordersGlobally())
+	}}},
 }, {
-	version:   "0.8.0",
-	constants: "cpu-log log-syncs disk-sync",
-	defaults:  []formerDefault{{starvationRuleName, result.RuleLate, nil}, {stoppingRuleName, ruleFormer, nil}},
-	figures:   figuresWithoutMap,
+	version: "0.8.0",
+	rules: []formerDefault{
+		{starvationRuleName, result.RuleLate, nil},
+		{stoppingRuleName, "v1", func(_ assignments, r *Run) bool { return r.hasStoppingRule() }},
+	},
 }, {
-	version:   "0.9.0",
-	constants: "postgres.wakeup-time",
-	defaults:  []formerDefault{{"postgres.wakeup-time", "0s", nil}},
-	figures:   figuresWithoutMap,
+	version: "0.9.0",
+	rules:   []formerDefault{{"postgres.wakeup-time", "0s", nil}},
 }, {
-	version:        "0.10.0",
-	defaults:       []formerDefault{{hotSetName, hotSetPerClient, nil}},
-	mergesIdleRuns: true,
+	version: "0.10.0",
+	rules:   []formerDefault{{hotSetName, "per-client", func(_ assignments, r *Run) bool { return r.movesHotSet() }}},
 }, {
 	version: "0.11.0",
 }, {
 	version: "0.12.0",
 }}
 
+// These settings are in settingtable.Retired.
 const (
-	figuresWithoutCDF = "throughput,aborts,latency,starvation,load-curve"
-	figuresWithoutMap = figuresWithoutCDF + ",latency-cdf"
+	hotSetName        = "hot-set"
+	stoppingRuleName  = "stopping-rule"
+	collapseGuardName = "collapse-guard"
 )
+
+// hasStoppingRule reports whether the stopping rule chooses a length of r, or tests it for a steady state.
+func (r *Run) hasStoppingRule() bool { return r.ExtendsWarmup() || r.ExtendsRequests() || r.Rate > 0 }
 
 // baselineRelease is the release whose defaults stored data relies on; see baselineDefault.
 const baselineRelease = "0.5.0"
@@ -188,9 +151,9 @@ const baselineRelease = "0.5.0"
 // "". That value, and not the current default, is the one that a run's identity omits, so that stored runs keep their
 // names.
 func (f *Field) baselineDefault() string {
-	for _, r := range releasesSinceBaseline() {
-		if i := slices.IndexFunc(r.defaults, func(d formerDefault) bool { return d.setting == f.Name && d.applies == nil }); i >= 0 {
-			return r.defaults[i].value
+	for i := range changedSinceBaseline {
+		if d := &changedSinceBaseline[i]; d.setting == f.Name && d.applies == nil {
+			return d.value
 		}
 	}
 	return ""
@@ -199,28 +162,32 @@ func (f *Field) baselineDefault() string {
 // withBaselineParams is the counterpart of baselineDefault for the parameters of r's protocol. It returns a run that omits
 // each value that was the default in baselineRelease, and that states each default that has changed since.
 func (r *Run) withBaselineParams() *Run {
-	for _, release := range releasesSinceBaseline() {
-		for _, d := range release.defaults {
-			if !d.isParamOf(r) {
-				continue
-			}
-			owner, name, _ := strings.Cut(d.setting, ".")
-			value := cmp.Or(r.Param[d.setting], param.Find(txnproto.MustProtocol(owner).Params, name).Default)
-			changed := *r
-			changed.Param = map[string]string{}
-			maps.Copy(changed.Param, r.Param)
-			changed.Param[d.setting] = value
-			if value == d.value {
-				delete(changed.Param, d.setting)
-			}
-			r = &changed
+	for _, d := range changedSinceBaseline {
+		if !d.isParamOf(r) {
+			continue
 		}
+		owner, name, _ := strings.Cut(d.setting, ".")
+		value := cmp.Or(r.Param[d.setting], param.Find(txnproto.MustProtocol(owner).Params, name).Default)
+		changed := *r
+		changed.Param = map[string]string{}
+		maps.Copy(changed.Param, r.Param)
+		changed.Param[d.setting] = value
+		if value == d.value {
+			delete(changed.Param, d.setting)
+		}
+		r = &changed
 	}
 	return r
 }
 
-func releasesSinceBaseline() []release {
-	return releases[slices.IndexFunc(releases, func(r release) bool { return r.version == baselineRelease }):]
+var changedSinceBaseline = changedSince(baselineRelease)
+
+// changedSince returns the defaults and the rules of a release that have changed since, oldest first.
+func changedSince(version string) (all []formerDefault) {
+	for _, r := range releases[slices.IndexFunc(releases, func(r release) bool { return r.version == version }):] {
+		all = slices.Concat(all, r.defaults, r.rules)
+	}
+	return all
 }
 
 // formerStart is the fixed value that the SQL clock had before it became a setting.

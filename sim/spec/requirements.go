@@ -60,7 +60,6 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.NoSQLSession: func(r *Run) bool {
 		return !registry.Is(registry.Workload, r.Workload, "sql")
 	},
-	settingtable.MovingHotSet: (*Run).movesHotSet,
 
 	settingtable.AtPeak:      func(r *Run) bool { return r.Peak },
 	settingtable.ManyClients: func(r *Run) bool { return r.Clients > baseClients || r.Peak },
@@ -107,14 +106,11 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	},
 	settingtable.NoDetection: func(r *Run) bool { return !r.DetectsFailures() },
 
-	settingtable.NoDuration:         func(r *Run) bool { return r.Duration == 0 },
-	settingtable.DefaultWarmup:      func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
-	settingtable.AutomaticWarmup:    (*Run).ExtendsWarmup,
-	settingtable.AutomaticWindow:    (*Run).ExtendsRequests,
-	settingtable.PooledOrOrdered:    func(r *Run) bool { return r.PoolsSeeds() || r.ordersGlobally() },
-	settingtable.AutomaticOrOpen:    func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() || r.Rate > 0 },
-	settingtable.FormerStoppingRule: func(r *Run) bool { return r.StoppingRule == ruleFormer },
-	settingtable.Checked:            func(r *Run) bool { return r.Check },
+	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
+	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
+	settingtable.AutomaticWarmup: (*Run).ExtendsWarmup,
+	settingtable.AutomaticWindow: (*Run).ExtendsRequests,
+	settingtable.Checked:         func(r *Run) bool { return r.Check },
 }
 
 func (r *Run) isDiskResident() bool { return !r.PageIO.IsZero() }
@@ -124,6 +120,11 @@ func (r *Run) usesRaft() bool { return r.Replication == "raft" }
 func (r *Run) supportsCopies() bool {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	return ok && p.NewReplica != nil
+}
+
+func (r *Run) ordersGlobally() bool {
+	p, ok := txnproto.ProtocolNamed(r.Protocol)
+	return ok && p.OrdersGlobally
 }
 
 func (r *Run) isReplicated() bool { return r.Replication != "none" }
@@ -153,8 +154,5 @@ func (r *Run) Changes(setting string) bool {
 		return false
 	}
 	value := f.get(r)
-	if setting == "commit" {
-		value = r.commitName()
-	}
 	return value != "" && value != f.defaultIn(r) && !(r.onOneServer() && value == oneServer[setting])
 }

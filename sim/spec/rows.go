@@ -56,9 +56,13 @@ func (s *Spec) Rows() []namedrows.Row {
 // RowIndex returns the index in Rows of the row that a run of the last call to Expand belongs to. ok is false if the
 // run has no row. It is part of the simulator's implementation.
 func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
-	if len(s.rowOf) > 0 {
-		index, ok = s.rowOf[r.Command()]
+	if s.rowsByKey == nil {
+		return 0, false
 	}
+	if index, ok = s.rowOf[r.Command()]; ok {
+		return index, true
+	}
+	index, ok = s.rowsByKey()[r.ExperimentKey()] // The run may have been stored under former rules.
 	return index, ok
 }
 
@@ -66,7 +70,7 @@ func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
 // otherwise give. It is part of the simulator's implementation.
 func (s *Spec) SetByRows(name string) bool {
 	return slices.ContainsFunc(s.rows, func(row namedRow) bool {
-		return !row.selects && slices.ContainsFunc(sortedKeys(row.given), func(key string) bool { return key == name || strings.HasPrefix(key, name+".") })
+		return !row.selects() && slices.ContainsFunc(sortedKeys(row.given), func(key string) bool { return key == name || strings.HasPrefix(key, name+".") })
 	})
 }
 
@@ -77,8 +81,9 @@ type namedRow struct {
 	protocol   *txnproto.Protocol
 	given      assignments // one value for each key
 	replaces   []string    // the sorted keys of given whose values the spec does not give
-	selects    bool
 }
+
+func (row *namedRow) selects() bool { return len(row.replaces) == 0 }
 
 // parseRows returns the rows of the assignments.
 func (a assignments) parseRows() (rows []namedRow, err error) {
@@ -98,10 +103,6 @@ func (a assignments) parseRows() (rows []namedRow, err error) {
 		}
 		row.replaces = slices.DeleteFunc(sortedKeys(row.given), func(key string) bool {
 			return inSpec[keyValue{a.keyFor(key), row.given[key].values[0]}]
-		})
-		row.selects = !slices.ContainsFunc(row.replaces, func(key string) bool {
-			onlySelects := !a.hasDimensions() && isFormerRowKey(key)
-			return !onlySelects
 		})
 		rows = append(rows, row)
 	}
@@ -125,7 +126,7 @@ func (row *namedRow) errorIn(err error) error {
 	return errors.New(rowsName + ": " + row.name + ": " + err.Error())
 }
 
-// isRowDesign reports whether a setting is one that every release lets a row name.
+// isRowDesign reports whether a setting is a design choice, which a row prefers to a parameter of the same name.
 func isRowDesign(setting string) bool {
 	return setting == "retry" || setting == "full-replication" || parts.Is(setting)
 }
@@ -210,7 +211,7 @@ func (s *Spec) dropOverriddenRows(rows []namedRow) []namedRow {
 	entry.values = nil
 	kept := slices.DeleteFunc(rows, func(row namedRow) bool {
 		for _, key := range row.replaces {
-			if row.selects || s.given[s.given.keyFor(key)].source <= entry.source {
+			if s.given[s.given.keyFor(key)].source <= entry.source {
 				continue
 			}
 			s.notes.add(fmt.Sprintf("ignoring the row %s from the %v: it conflicts with %s", row.name, entry.source, s.given.describe(s.given.keyFor(key))))
@@ -236,9 +237,4 @@ func (a assignments) rowProtocols() (all []string) {
 		}
 	}
 	return all
-}
-
-// rowsChooseProtocols reports whether the default protocols are those of the rows.
-func (a assignments) rowsChooseProtocols() bool {
-	return a.has(rowsName) && a.hasDimensions()
 }

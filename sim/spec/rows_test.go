@@ -72,34 +72,20 @@ func TestRowsSetAnySetting(t *testing.T) {
 	}
 }
 
-func TestUnversionedRowsNameTheRunsThatTheyOnceHad(t *testing.T) {
-	for _, c := range []struct{ text, lost string }{
-		{"rows: [Blocking = 2pl, Optimistic = occ]", "to, si"},
-		{"rows: [A = 2pl victim=oldest, B = to, C = occ]", "2pl, si"},
-		{"protocol: [2pl, to]\nrows: [A = 2pl victim=oldest]", "2pl"},
-		{"protocol: [2pl, to]\nrows: [A = 2pl victim=oldest, B = 2pl]", ""},
-		{"protocol: 2pl\nrows: [A = 2pl victim=oldest, B = 2pl victim=youngest]", "2pl"},
-		{"protocol: 2pl\nretry: [fixed, adaptive]\nrows: [A = 2pl retry=fixed]", ""},
-		{"protocol: [2PL, SILO]\nrows: [A = 2pl]", ""},
-		{"rows: [A = 2pl, B = to, C = occ, D = si]", ""},
-		{"rows: [A = occ, B = occ pipeline=true]", ""},
-		{"version: 0.6.0\nrows: [A = occ]", ""},
-		{"version: 0.7.0\nrows: [A = occ]", ""},
+func TestRowsOfVersion06OnlySelect(t *testing.T) {
+	for text, want := range map[string]string{
+		"rows: [Blocking = 2pl, Optimistic = occ]":                              "2pl to occ si",
+		"protocol: [2pl, to]\nrows: [A = 2pl victim=oldest]":                    "2pl to",
+		"protocol: 2pl\nrows: [A = 2pl victim=oldest, B = 2pl victim=youngest]": "2pl",
+		"protocol: 2pl\nretry: [fixed, adaptive]\nrows: [A = 2pl retry=fixed]":  "2pl",
 	} {
-		got, err := rowRuns(c.text, "")
-		_, note, _ := strings.Cut(got, "no row names (")
-		if lost, _, _ := strings.Cut(note, `): add "version: 0.6.0" to keep them`); lost != c.lost || err != nil {
-			t.Errorf("%s\ngot %q and %v, want a note on %q", c.text, got, err, c.lost)
+		commands, _ := migrated(t, "version: 0.6.0\ndistribution: uniform\n"+text)
+		var protocols []string
+		for _, command := range commands {
+			protocols = append(protocols, strings.Fields(command)[0])
 		}
-		if c.lost == "" {
-			continue
-		}
-		pinned, _ := rowRuns("version: 0.6.0\n"+c.text, "")
-		runs, _, _ := strings.Cut(pinned, " | ")
-		for protocol := range strings.SplitSeq(c.lost, ", ") {
-			if !strings.Contains(runs, protocol) {
-				t.Errorf("%s\nthe version does not bring back %s: %s", c.text, protocol, pinned)
-			}
+		if got := strings.Join(protocols, " "); got != want || strings.Contains(strings.Join(commands, " "), "oldest") {
+			t.Errorf("%s: got %q, want one run each of %s", text, commands, want)
 		}
 	}
 }

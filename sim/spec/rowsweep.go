@@ -15,13 +15,11 @@ type rowSweep struct {
 	// lostTo maps the index of a row to that of another row which has taken some of its runs. A
 	// run belongs to one row only.
 	lostTo map[int]int
-	// mayBeFormer is set if the rows may have been written for a release in which they left more runs.
-	mayBeFormer bool
 }
 
 // newRowSweep parses the named rows of s. It returns nil if there are none.
 func (s *Spec) newRowSweep() (*rowSweep, error) {
-	s.rows, s.rowOf = nil, nil
+	s.rows, s.rowOf, s.rowsByKey = nil, nil, nil
 	if !s.given.has(rowsName) {
 		return nil, nil
 	}
@@ -29,12 +27,11 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	mayBeFormer := s.given.mayPredateDimensions(rows)
 	if s.rows = s.dropOverriddenRows(rows); len(s.rows) == 0 {
 		return nil, nil
 	}
 	s.rowOf = map[string]int{}
-	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}, mayBeFormer: mayBeFormer}, nil
+	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}}, nil
 }
 
 // expand returns the runs of the rows, given the expanded sweep of the spec. It rejects a setting of the spec that
@@ -58,7 +55,7 @@ func (s *rowSweep) expandOwn() error {
 	}
 	for i := range s.rows {
 		row := &s.rows[i]
-		if row.selects || !hasRuns[row.protocol.Name] {
+		if row.selects() || !hasRuns[row.protocol.Name] {
 			continue
 		}
 		own, err := newSweep(s.given.with(row), s.limit)
@@ -102,15 +99,11 @@ func (s *rowSweep) claim(command string, row int) {
 // flags can select protocols and settings that the rows do not mention.
 func (s *rowSweep) selected() ([]Run, error) {
 	tree := newRowTree(s.rows)
-	keepsSwept := map[string]bool{} // the protocols that keep a run of the spec's own sweep
 	runs := slices.DeleteFunc(s.runs, func(r Run) bool {
 		command := r.Command()
 		_, duplicate := s.rowOf[command]
 		if i := s.selecting(tree.matching(&r)); i >= 0 {
 			s.claim(command, i)
-		}
-		if _, named := s.rowOf[command]; named {
-			keepsSwept[r.Protocol] = true
 		}
 		return duplicate
 	})
@@ -118,12 +111,6 @@ func (s *rowSweep) selected() ([]Run, error) {
 	hasRow := map[string]bool{}
 	for i := range runs {
 		hasRow[runs[i].Protocol] = hasRow[runs[i].Protocol] || s.position(&runs[i]) < len(s.rows)
-	}
-	if s.mayBeFormer {
-		for i := range runs {
-			keepsSwept[runs[i].Protocol] = keepsSwept[runs[i].Protocol] || !hasRow[runs[i].Protocol]
-		}
-		s.notes.add(s.given.formerRowsNotes(keepsSwept)...)
 	}
 	runs = slices.DeleteFunc(runs, func(r Run) bool { return hasRow[r.Protocol] && s.position(&r) == len(s.rows) })
 	if len(runs) > s.limit {
@@ -164,6 +151,17 @@ func (s *rowSweep) position(r *Run) int {
 	return len(s.rows)
 }
 
+// byKey returns the index of each run's row, by Run.ExperimentKey.
+func (s *rowSweep) byKey(runs []Run) map[string]int {
+	rows := map[string]int{}
+	for i := range runs {
+		if at := s.position(&runs[i]); at < len(s.rows) {
+			rows[runs[i].ExperimentKey()] = at
+		}
+	}
+	return rows
+}
+
 // notesOn names the rows that lack runs, unless flags chose other runs, and the settings that every row replaces.
 func (s *rowSweep) notesOn(runs []Run) (texts []string) {
 	ran := make([]bool, len(s.rows)+1)
@@ -187,7 +185,7 @@ func (s *rowSweep) notesOn(runs []Run) (texts []string) {
 		}
 	}
 	for _, key := range sortedKeys(s.given) {
-		keeps := func(row namedRow) bool { return row.selects || !slices.Contains(row.replaces, key) }
+		keeps := func(row namedRow) bool { return !slices.Contains(row.replaces, key) }
 		if !ran[len(s.rows)] && !slices.ContainsFunc(s.rows, keeps) {
 			texts = append(texts, s.given.describe(key)+" has no effect: every row sets "+key[strings.LastIndexByte(key, '.')+1:])
 		}

@@ -16,7 +16,7 @@ type keyValue struct{ key, value string }
 func newRowTree(rows []namedRow) *rowTree {
 	root := newRowNode()
 	for i, row := range rows {
-		if !row.selects {
+		if !row.selects() {
 			continue
 		}
 		node := root.child(keyValue{"protocol", row.protocol.Name})

@@ -44,7 +44,6 @@ type Run struct {
 
 	AdmissionOrder string // the admission policy; "" means fifo
 
-	HotSet string    // shared or per-client; "" means shared
 	phases phaseList // see Phases; the setting phases of Set changes them
 
 	DedicatedClients bool // each client of a closed loop runs only one transaction class
@@ -134,8 +133,6 @@ type Run struct {
 	StartSpread        time.Duration // 0 means the default
 	Shorten            bool          // a run that reaches steady state early may use less than Warmup and Requests
 	RunLength          string        // single or pooled; see PoolsSeeds
-	StoppingRule       string        // v2, or v1 for that of versions 0.3 to 0.8
-	CollapseGuard      string        // auto or always; see CollapseExemptions
 	MaxVirtualTime     time.Duration
 	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency
 	StarvationRule     string        // overtaken or late; "" means late if StarvationAfter is set, and otherwise overtaken

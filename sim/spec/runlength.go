@@ -29,7 +29,7 @@ func (d defaults) chooseRunLength(r *Run) {
 	case !r.ExtendsRequests():
 	case d.given.has(runLengthName):
 		r.RunLength = d.given.get(runLengthName)
-	case d.given.hasPooledSeeds() && d.upgrade.formerDefault(runLengthName, r) == "":
+	case d.given.hasPooledSeeds():
 		r.RunLength = lengthPooled
 	}
 }

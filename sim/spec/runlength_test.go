@@ -9,7 +9,7 @@ import (
 func TestRunLength(t *testing.T) {
 	for settings, want := range map[string]bool{
 		"seed=1": false, "seed=1..2": false, "seed=1..3": true, "seed=4,9,7 warmup=1s": true, "seed=1..3 requests=500 extend=both": true,
-		"run-length=pooled": true, "seed=1..3 run-length=single": false, "seed=1..3 version=0.4.0": false,
+		"run-length=pooled": true, "seed=1..3 run-length=single": false, "seed=1..3 version=0.4.0": true,
 		"seed=1..3 requests=500": false, "seed=1..3 duration=1s": false, "seed=1..3 workload=queue": false, "seed=1..3 crash=n1@1s": false,
 	} {
 		run, forms := formsOf(t, settings)

@@ -22,7 +22,7 @@ var shortenable = requirementsOf(settingtable.Named(shortenName))
 func shortenField() Field {
 	return boolField(Field{
 		Name: shortenName, Group: groupMeasure, single: true,
-		Help: fmt.Sprintf("let a closed loop of over %d clients use less than the default warm-up and requests if it reaches steady state early; the default was false up to version 0.5", baseClients),
+		Help: fmt.Sprintf("let a closed loop of over %d clients use less than the default warm-up and requests if it reaches steady state early", baseClients),
 	}, func(r *Run) *bool { return &r.Shorten })
 }
 

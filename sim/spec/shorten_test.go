@@ -13,7 +13,7 @@ func TestShortestLength(t *testing.T) {
 	for settings, want := range map[string]string{
 		"clients=400": "100ms 8000", "clients=64": "100ms 2000", "clients=24": "100ms 2000", "clients=10000": "100ms 100000",
 		"clients=400 requests=500": "100ms 500", "clients=400 requests=16000": "100ms 16000", "clients=400 requests=9000 extend=both": "100ms 9000",
-		"clients=400 shorten=false": full, "clients=400 version=0.5.0": full, "clients=400 version=0.5.0 shorten=true": "100ms 8000",
+		"clients=400 shorten=false": full, "clients=400 version=0.5.0": "100ms 8000",
 		"clients=400 warmup=3.2s": full, "clients=400 warmup=3.2s extend=both": full, "clients=400 requests=16000 extend=both": full,
 		"clients=400 warmup=1s extend=both": "1s 16000", "clients=400 extend=none": full, "clients=400 crash=n1@5s": full,
 		"clients=400 think=1s": full, "clients=400 duration=20s": "3.2s 0",
@@ -27,8 +27,8 @@ func TestShortestLength(t *testing.T) {
 	}
 }
 
-func TestRunsOfEarlierReleasesAreNotShortened(t *testing.T) {
-	former := firstRun(t, New(), "clients=400 version=0.5.0")
+func TestStoredRunsOfEarlierReleasesWereNotShortened(t *testing.T) {
+	former := firstRun(t, New(), "clients=400 version=0.5.0 shorten=false starvation-rule=late")
 	if strings.Contains(former.Identity(), shortenName) {
 		t.Errorf("a stored run is renamed: %s", former.Identity())
 	}

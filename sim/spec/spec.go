@@ -15,11 +15,12 @@
 //
 //	yamlLoader     reads a spec file, and passes its entries to the parser
 //	parser         turns text into assignments; inputFiles opens the files that they name
+//	migration      drops the settings that no longer exist, and rewrites what has changed its meaning
 //	sweep          enumerates the combinations of values
 //	rowSweep       selects the runs of the named rows, and adds those that the rows set themselves
 //	conditionals   supply settings to some runs, such as those of a testbed's configuration for one protocol
 //	defaults       completes each run
-//	upgrader       applies the defaults and rules of an earlier release, which releases.go lists
+//	upgrader       applies the defaults of an earlier release, which releases.go lists
 //	usage          rejects settings that have no effect in any run
 //	compatibility  finds runs whose components do not work together, which a sweep skips
 //	validator      checks the remaining constraints on one run
@@ -31,6 +32,7 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"sync"
 
 	"interleave/internal/base/message"
 	"interleave/internal/experiment/testbed"
@@ -49,14 +51,16 @@ type Spec struct {
 	given     assignments
 	overrides overrides
 	notes     notes
+	migration migration
 	workloads workloadCache
 	unread    []string // the ignored settings of a testbed's configuration
 	converted testbed.Origin
 	// unselected has the spec file's parameters of the protocols that do not run. Expand moves them out of given.
 	unselected assignments
 	// Expand sets these for the named rows. rowOf has the index of each run's row, by the run's command.
-	rows  []namedRow
-	rowOf map[string]int
+	rows      []namedRow
+	rowOf     map[string]int
+	rowsByKey func() map[string]int // the same by Run.ExperimentKey, computed on demand
 	// Expand also parses the setting conditional.
 	conditionals conditionals
 }
@@ -76,6 +80,14 @@ func (s *Spec) Set(name, value string) error { return s.parser(fromCaller).set(n
 
 // Add is like Set, but appends to the values of earlier calls. Each value adds runs to the sweep.
 func (s *Spec) Add(name, value string) error { return s.parser(fromCaller).set(name, value, true) }
+
+// AddStored is Add for a setting of a link, which any release may have written. Like Load, it accepts the settings
+// that no longer exist. It is part of the simulator's implementation.
+func (s *Spec) AddStored(name, value string) error {
+	p := s.parser(fromCaller)
+	p.migration = &s.migration
+	return p.set(name, value, true)
+}
 
 // parser returns a parser that records its assignments in s, as coming from the given source.
 func (s *Spec) parser(from source) *parser {
@@ -120,9 +132,10 @@ func (s *Spec) AtDefault(name string) bool {
 // Notes lists the dropped settings, and the runs that are skipped as incompatible. The error names
 // the setting, the value and what is allowed.
 func (s *Spec) Expand() ([]Run, error) {
+	s.migrate()
 	s.given.resolveUnlimited()
 	resolveConvertedClasses(s.given, &s.notes)
-	resolveYCSBSkew(s.given, s.overrides, &s.notes)
+	resolveYCSBSkew(s.given, s.overrides)
 	s.notes.warnOfYCSBClient(s.given)
 	runs, err := s.tryExpand()
 	for err != nil {
@@ -138,6 +151,7 @@ func (s *Spec) Expand() ([]Run, error) {
 	s.notes.warnOfShortDeadlines(runs)
 	s.notes.warnOfClassSweep(s.given["classes"].values)
 	s.notes.add(upgraderOf(s.given).notes(runs)...)
+	s.noteFormerRules(runs)
 	s.notes.add(usage{s.given, runs}.notes()...)
 	s.notes.add(usage{s.given, runs}.phaseNotes()...)
 	separateOutputFiles(runs)
@@ -183,8 +197,8 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	}
 	idle := usage{s.given, runs}.paramNotes() // Merging would hide the causes.
 	err = s.validate(runs)
-	// A workload may refuse a value that it cannot use. Such a sweep is valid only as 0.10.0 expanded it.
-	if err != nil || upgraderOf(s.given).release.mergesIdleRuns {
+	// A workload may refuse a value that it cannot use. Such a sweep is valid without those values.
+	if err != nil {
 		runs = s.mergeIdleRuns(runs)
 		err = s.validate(runs)
 	}
@@ -197,6 +211,7 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	s.notes.add(skipped...)
 	if named != nil {
 		s.notes.add(named.notesOn(runs)...)
+		s.rowsByKey = sync.OnceValue(func() map[string]int { return named.byKey(runs) })
 	}
 	s.notes.add(idle...)
 	return runs, nil

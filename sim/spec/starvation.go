@@ -24,7 +24,7 @@ func starvationRuleField() Field {
 	f := choiceField(Field{
 		Name: starvationRuleName, Group: groupMeasure, single: true,
 		Choices: oneOf(result.RuleOvertaken, result.RuleLate),
-		Help:    "which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after and up to version 0.8",
+		Help:    "which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after",
 	}, func(r *Run) *string { return &r.StarvationRule })
 	// The default is not stored, so that it still follows a threshold that a program sets later.
 	set := f.set

@@ -67,7 +67,7 @@ func (w *sweep) expand() ([]Run, error) {
 func (w *sweep) crossRoots() error {
 	w.path = make([]int, 1+len(w.fields))
 	roots := w.roots()
-	if len(roots) > 1 || w.variesByProtocol() || w.defaults.upgrade.release.ignoresForcedPages {
+	if len(roots) > 1 || w.variesByProtocol() {
 		w.seen = map[string]bool{}
 	}
 	for _, root := range roots {
@@ -144,7 +144,7 @@ func (w *sweep) roots() []root {
 
 // nesting lists the innermost loops of a sweep, with the fastest-varying setting last. All other
 // settings are outside them, in the order of Fields.
-var nesting = []string{"distribution", "theta", hotSetName, "seed", "protocol"}
+var nesting = []string{"distribution", "theta", "seed", "protocol"}
 
 // sweptFields returns the fields that can be swept, from the outermost loop to the innermost (see nesting). A
 // field always comes after the fields on which its requirements depend.
@@ -188,7 +188,7 @@ func (w *sweep) cross(base *Run, depth int) error {
 		if err := w.defaults.complete(base); err != nil {
 			return err
 		}
-		for _, note := range []string{queueNote, w.defaults.resolveClientZones(base), w.defaults.upgrade.dropIgnored(base)} {
+		for _, note := range []string{queueNote, resolveClientZones(base)} {
 			if note != "" {
 				w.notes.add(note)
 			}

@@ -294,7 +294,6 @@ func clientFields() []Field {
 		}, func(r *Run) *bool { return &r.KeepPlace }),
 		admissionOrderField(),
 		phasesField(),
-		hotSetField(),
 	}
 }
 
@@ -508,8 +507,6 @@ func measureFields() []Field {
 		extendField(),
 		shortenField(),
 		runLengthField(),
-		stoppingRuleField(),
-		collapseGuardField(),
 		durationField(Field{
 			Name: "max-virtual-time", Group: groupMeasure,
 			Help: "limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound",

@@ -2,9 +2,7 @@ package spec
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -13,7 +11,7 @@ import (
 	"interleave/txnproto"
 )
 
-// An upgrader makes the runs of a spec follow the release that its version names. For a spec of the current release,
+// An upgrader gives the runs of a spec the defaults of the release that its version names. For a spec of the current release,
 // it changes nothing.
 type upgrader struct {
 	given   assignments
@@ -30,18 +28,6 @@ func upgraderOf(given assignments) upgrader {
 		u.defaults = append(u.defaults, since[i].defaults...)
 	}
 	return u
-}
-
-// FixesTuningWindows reports whether the spec's version is one in which simulate tune did not plan the lengths of its
-// runs. A search of such a spec repeats the runs of that version. It is part of the simulator's implementation.
-func (s *Spec) FixesTuningWindows() bool { return upgraderOf(s.given).release.fixedTuningWindows }
-
-// KeepsConstant reports whether a setting or parameter was a constant in the spec's version, and the spec does not give it.
-// A search varies it only on request, so that a stored search repeats its runs. It is part of the simulator's implementation.
-func (s *Spec) KeepsConstant(name string) bool {
-	return !s.given.has(name) && slices.ContainsFunc(releases[s.given.releaseIndex():], func(r release) bool {
-		return slices.Contains(strings.Fields(r.constants), name)
-	})
 }
 
 // HasFormerDefault reports whether a setting has the default that it had in every run of an earlier release. It is part
@@ -76,7 +62,7 @@ func (u upgrader) formerDefault(setting string, r *Run) string {
 func wasDefault(key, value string) bool {
 	name, isParam := strings.CutPrefix(key, "param.")
 	return slices.ContainsFunc(releases, func(r release) bool {
-		return slices.ContainsFunc(r.defaults, func(d formerDefault) bool {
+		return slices.ContainsFunc(slices.Concat(r.defaults, r.rules), func(d formerDefault) bool {
 			if _, short, ofProtocol := strings.Cut(d.setting, "."); ofProtocol {
 				return isParam && (name == d.setting || name == short) && value == d.value
 			}
@@ -117,25 +103,6 @@ func (u upgrader) applySettingsExcept(r *Run, isSet func(setting string) bool) {
 	}
 }
 
-// ycsbNotes returns a note if the distribution of a ycsb-file was another one in the spec's version.
-func (u upgrader) ycsbNotes(distribution string) []string {
-	corrected := []string{"ycsb-zipfian", "latest", "latest-exponential"}
-	if !u.release.ownYCSBDistributions || !slices.Contains(corrected, u.given.tunableDistribution(distribution)) {
-		return nil
-	}
-	const format = "ycsb-file: distribution %s follows YCSB, which version %s did not: set distribution and theta to repeat its runs"
-	return []string{fmt.Sprintf(format, distribution, u.release.version)}
-}
-
-// dropIgnored resets a setting that is now refused in r, if the spec's version ignored it. It returns a note if so.
-func (u upgrader) dropIgnored(r *Run) (note string) {
-	if !u.release.ignoresForcedPages || r.cannotForcePages() == "" {
-		return ""
-	}
-	r.PageWrites = "later" // value: the commits did not wait for the pages
-	return fmt.Sprintf("page-writes commit has no effect with protocol %s, as in version %s", r.Protocol, u.release.version)
-}
-
 // affects reports whether r has the former value of c only because of the spec's version.
 func (u upgrader) affects(c *formerDefault, r *Run) bool {
 	if strings.Contains(c.setting, ".") {
@@ -166,57 +133,6 @@ func (u upgrader) notes(runs []Run) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("using the defaults of version %s: %s", u.release.version, strings.Join(used, " "))}
-}
-
-// mayPredateDimensions reports whether a spec may have been written for a release in which its rows had another meaning;
-// see hasDimensions.
-func (a assignments) mayPredateDimensions(rows []namedRow) bool {
-	isNew := func(key string) bool { return !isFormerRowKey(key) }
-	wasRefused := func(row namedRow) bool { return slices.ContainsFunc(sortedKeys(row.given), isNew) }
-	// A caller that sets one row and its protocol, as calibrate does, wants no other runs.
-	isSelection := len(rows) == 1 && a[rowsName].source == fromCaller && a["protocol"].source == fromCaller
-	return !a.has(versionName) && !isSelection && !slices.ContainsFunc(rows, wasRefused)
-}
-
-// formerRowsNotes returns a note on the protocols that had other runs before rows were dimensions. Every protocol of the
-// spec, or else every default protocol, then kept some runs of the spec's own sweep. keepsSwept has those that still do.
-func (a assignments) formerRowsNotes(keepsSwept map[string]bool) []string {
-	withoutRows := maps.Clone(a)
-	delete(withoutRows, rowsName)
-	protocols := strings.Split(withoutRows.get("protocol"), ",")
-	lost := slices.DeleteFunc(protocols, func(protocol string) bool { return keepsSwept[protocol] })
-	if len(lost) == 0 {
-		return nil
-	}
-	const format = "rows: up to version %[1]s, this spec had runs that no row names (%[2]s): add \"version: %[1]s\" to keep them, or \"version: %[3]s\" to leave them out"
-	return []string{fmt.Sprintf(format, lastWithoutDimensions, strings.Join(lost, ", "), currentRelease())}
-}
-
-// isFormerRowKey reports whether a row could have a key of assignments in every release.
-func isFormerRowKey(key string) bool { return isRowDesign(key) || strings.HasPrefix(key, "param.") }
-
-// StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
-// Settings and parameters that the JSON omits get the defaults of that version. It does not validate.
-func StoredRun(settings []byte, version string) (Run, error) {
-	var r Run
-	var present map[string]json.RawMessage
-	if err := r.UnmarshalJSON(settings); err != nil {
-		return r, err
-	}
-	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
-	given := assignments{}
-	if version == "" {
-		version = releases[0].version
-	}
-	if given.setVersion(version, fromSpecFile) != nil { // the result is from a later release
-		return r, nil
-	}
-	u := upgraderOf(given)
-	u.applyParams(&r)
-	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
-	u.applySettingsExcept(&r, func(setting string) bool { return present[setting] != nil })
-	u.dropIgnored(&r)
-	return r, err
 }
 
 // unversionedHeader begins the specs printed by releases that did not record their version.

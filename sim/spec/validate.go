@@ -13,7 +13,6 @@ import (
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
-	"interleave/txnproto/commit"
 	"interleave/workloads"
 )
 
@@ -79,10 +78,6 @@ func (v *validator) checkProtocol() error {
 	params, err := r.ProtocolParams()
 	if err != nil {
 		return message.ErrorIn("param", "%w", err)
-	}
-	if r.Commit != commit.Default && r.Commit != r.commitName() {
-		return conflictOf([]string{"param.commit", "param." + calvinCommit, "commit"},
-			message.ErrorIn("commit", "%s contradicts the deprecated parameter %s=%s: remove the parameter", r.Commit, calvinCommit, r.Param[calvinCommit]))
 	}
 	if p == nil {
 		return nil

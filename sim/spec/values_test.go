@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-
-	"interleave/nodes"
 )
 
 var typedValues = []struct{ name, typed, want string }{
@@ -173,19 +171,6 @@ func TestWindowsPathInSpec(t *testing.T) {
 	s := New()
 	if err := s.Load(filepath.Join(dir, "specs", "s.yaml"), []byte(`ycsb-file: ..\w`)); err != nil || s.Get("keys") != "50" {
 		t.Errorf("keys %s, %v", s.Get("keys"), err)
-	}
-}
-
-func TestCalvinCommitAppliesToCalvinOnly(t *testing.T) {
-	for protocols, want := range map[string]nodes.Commit{"calvin,2pl": nodes.CommitTwoPhase, "2pl,calvin": nodes.CommitDefault} {
-		r := loaded(t, "param: {calvin.commit: two-phase}\nprotocol: "+protocols)
-		if got := r.CommitProtocol(); got != want {
-			t.Errorf("%s: %v, want %v", r.Protocol, got, want)
-		}
-		r.Commit = "coordinator-log"
-		if err := r.Validate(); (err != nil) != (r.Protocol == "calvin") {
-			t.Errorf("%s with another commit: %v", r.Protocol, err)
-		}
 	}
 }
 

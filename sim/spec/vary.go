@@ -37,7 +37,7 @@ func (s *Spec) Vary(r *Run, changes ...Change) (Run, error) {
 func (s *Spec) ofRow(r *Run) assignments {
 	given := s.given
 	for i := range s.rows {
-		if row := &s.rows[i]; !row.selects && row.matches(r) {
+		if row := &s.rows[i]; !row.selects() && row.matches(r) {
 			given = given.with(row)
 		}
 	}

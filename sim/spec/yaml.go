@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/input/yamlfile"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/workloads/pgbench"
 )
 
@@ -57,7 +58,7 @@ func (s *Spec) LoadMapping(name string, mapping ast.Node) error {
 
 func (s *Spec) loadDocument(name string, body ast.Node, sql string) error {
 	l := yamlLoader{path: name, parser: s.parser(fromSpecFile)}
-	l.parser.files.specPath = name
+	l.parser.files.specPath, l.parser.migration = name, &s.migration
 	if err := l.loadBody(body, sql); err != nil {
 		return err
 	}
@@ -119,6 +120,9 @@ func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 	for _, a := range names.Aliases {
 		known = append(known, a.Alias)
 	}
+	for _, row := range settingtable.Retired {
+		known = append(known, row.Name)
+	}
 	for _, e := range entries {
 		key := names.Resolve(input.Choice(input.Unquote(keyOf(e)), known))
 		if v, ok := e.Value.(*ast.StringNode); ok && key == pgbench.FilesName && v.Value == "" {
@@ -136,6 +140,13 @@ func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 }
 
 func (l *yamlLoader) loadField(key string, e *ast.MappingValueNode) error {
+	if settingtable.IsRetired(key) {
+		texts, err := l.scalars(key, e.Value)
+		if err != nil {
+			return err
+		}
+		return l.parser.setAll(key, texts, false)
+	}
 	f, err := fieldNamed(key)
 	if err != nil {
 		return l.errorAt(e.Key, "%w", err)

@@ -97,13 +97,12 @@ func resolveConvertedClasses(given assignments, n *notes) {
 // resolveYCSBSkew adapts the distribution and theta of a YCSB property file to explicit settings, in
 // the same way as for a core mix. It records the result in given, because a saved spec does not refer
 // to the file.
-func resolveYCSBSkew(given assignments, dropped overrides, n *notes) {
+func resolveYCSBSkew(given assignments, dropped overrides) {
 	if !slices.ContainsFunc(sortedKeys(given), func(k string) bool { return given[k].source == fromYCSBFile }) {
 		return
 	}
 	d := given["distribution"]
 	if d.source == fromYCSBFile {
-		n.add(upgraderOf(given).ycsbNotes(d.values[0])...)
 		d.values = []string{given.tunableDistribution(d.values[0])}
 		given["distribution"] = d
 	}

@@ -26,7 +26,7 @@ func (c *Clients) phaseAt(t event.Time) int {
 func (c *Clients) progressAt(arrival event.Time) clienthook.Progress {
 	return clienthook.Progress{
 		Elapsed: arrival.Sub(c.started), Phase: c.phaseAt(arrival),
-		Rounds: c.requests / c.generators, HasRounds: c.cfg.Changes == nil || !c.cfg.Changes.OwnHotSets,
+		Rounds: c.requests / c.generators, HasRounds: true,
 	}
 }
 

@@ -29,13 +29,6 @@ func init() {
 		}, {
 			Name: "locks", Kind: txnproto.ParamChoice, Default: string(locktable.Shared), Choices: []string{string(locktable.Shared), string(locktable.Exclusive), string(locktable.WholeShard)},
 			Help: "lock modes: shared = readers share row locks; exclusive = readers lock rows exclusively; shard = one exclusive lock per shard, so execution is serial",
-		}, {
-			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
-			Deprecated: "use --commit",
-			Help:       "sets the commit protocol for calvin runs only",
-			Needs: []*txnproto.ParamNeed{{
-				On: "logic", Want: "logic client", Met: func(c *txnproto.ParamContext) bool { return c.Setting("logic") != "node" },
-			}},
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newCalvin(h, p.Duration("epoch"), locktable.Mode(p.Choice("locks")))

@@ -37,7 +37,7 @@ var sampleContexts = map[string]string{
 	"priority dedicated-clients":           "--classes=a:1:ops=1;b:1:ops=2",
 	"theta":                                "--distribution=zipfian",
 	"salt":                                 "--distribution=scrambled-zipfian",
-	"hot-data hot-ops every hot-set":       "--distribution=moving-hotspot",
+	"hot-data hot-ops every":               "--distribution=moving-hotspot",
 	"percentile fraction":                  "--distribution=exponential",
 	"remote":                               "--workload-param=txn-shards=2",
 	"batch-checks":                         "--pipeline=true",

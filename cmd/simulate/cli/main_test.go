@@ -381,7 +381,6 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"followers":     "--network five-regions",
 		"loss-recovery": "--loss 0.1", "retransmit-timeout": "--loss 0.1",
 		"dedicated-clients": "--workload smallbank",
-		"hot-set":           "--distribution moving-hotspot",
 		"initial-leaders":   "--replication quorum",
 		"service-failover":  "--fault pause:service=oracle@1s --timestamps oracle",
 		"staleness":         "--read-path follower --protocol si", "leaders": "--network five-regions", "client-zones": "--network five-regions",

@@ -99,7 +99,7 @@ func (o *output) record(s *spec.Spec, runs []spec.Run) error {
 		if err := ranking.Set(name); err != nil {
 			return badf("metric: %w", err)
 		}
-	case ranking.given != nil && (name != "" || !s.HasFormerCharts()): // The --out files of those versions ignore the flag.
+	case ranking.given != nil:
 		if err := s.Set("metric", ranking.String()); err != nil {
 			return bad(err)
 		}

@@ -61,5 +61,5 @@ func (s Side) ownHotSets() List {
 	if !moves || !upgrade.HasOwnHotSets(r) || r.Settings().Rate > 0 || r.Settings().Clients == 1 {
 		return nil
 	}
-	return List{{Kind: OwnHotSets, Advice: note.Changes{}.Set("hot-set", "shared")}}
+	return List{{Kind: OwnHotSets}}
 }

@@ -84,11 +84,6 @@ func TestUnsteady(t *testing.T) {
 }
 
 func TestIncompleteMeasurements(t *testing.T) {
-	threshold(t, "latency drifts", 0, 1, func(r *run, rate float64) {
-		r.Plan.Former = true
-		r.Plan.OpenLoop, r.result.Confidence.Batches = rate > 0, 20
-		r.result.Confidence.Withdraw()
-	})
 	threshold(t, "20% of the arrivals", 0, 250, func(r *run, n uint64) { r.result.TurnedAway = n })
 	threshold(t, "use --starvation-after", ms, 0, func(r *run, d time.Duration) { r.Window.SlowestUncontended, r.result.Latency.MaxNS = d, 20e6 })
 }

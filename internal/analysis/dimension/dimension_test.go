@@ -58,20 +58,18 @@ func outline(a Axis, all []Point) string {
 
 func TestLongest(t *testing.T) {
 	for _, c := range []struct {
-		points       []Point
-		want, former string
+		points []Point
+		want   string
 	}{
-		{points("mpl=0", "mpl=8", "mpl=2"), "mpl: [2 8 unlimited]", "mpl: [2 8 unlimited]"},
-		{points("ops=2 keys=1", "ops=1 keys=1", "ops=2 keys=2", "ops=1 keys=2"), "ops: [1 2] [1 2]", "ops: [1 2] [1 2]"},
-		{points("think=exp:2ms", "think=exp:1ms", "think=0s"), "think: [exp:1ms exp:2ms] []", ": [] [] []"},
-		{points("network=lan", "network=2ms", "network=500µs"), "network: [] [500µs 2ms]", ": [] [] []"},
-		{points("shards=2 machines=2", "shards=4 machines=4"), "nodes: [2 4]", ": [] []"},
-		{points("workload=ycsb keys=100", "workload=bank keys=5"), ": [] []", ": [] []"},
+		{points("mpl=0", "mpl=8", "mpl=2"), "mpl: [2 8 unlimited]"},
+		{points("ops=2 keys=1", "ops=1 keys=1", "ops=2 keys=2", "ops=1 keys=2"), "ops: [1 2] [1 2]"},
+		{points("think=exp:2ms", "think=exp:1ms", "think=0s"), "think: [exp:1ms exp:2ms] []"},
+		{points("network=lan", "network=2ms", "network=500µs"), "network: [] [500µs 2ms]"},
+		{points("shards=2 machines=2", "shards=4 machines=4"), "nodes: [2 4]"},
+		{points("workload=ycsb keys=100", "workload=bank keys=5"), ": [] []"},
 	} {
-		for former, want := range map[bool]string{false: c.want, true: c.former} {
-			if a, _ := Longest(c.points, Dimension{}, former); outline(a, c.points) != want {
-				t.Errorf("%v, former %v: got %q, want %q", c.points, former, outline(a, c.points), want)
-			}
+		if a, _ := Longest(c.points, Dimension{}); outline(a, c.points) != c.want {
+			t.Errorf("%v: got %q, want %q", c.points, outline(a, c.points), c.want)
 		}
 	}
 }
@@ -97,7 +95,6 @@ func TestEachWorkloadParameterIsADimension(t *testing.T) {
 	for l, want := range map[Layout]string{
 		{}:                "[{machines } {remote-lines workload-param}] [{warehouses workload-param}]",
 		{X: "warehouses"}: "[{warehouses workload-param} {remote-lines workload-param}] [{machines }]",
-		{Former: true}:    "[{machines } {remote-lines workload-param} {warehouses workload-param}] []",
 	} {
 		if got := fmt.Sprint(Conditions(set, set.Varying, l)); got != want {
 			t.Errorf("%+v: got %s, want %s", l, got, want)

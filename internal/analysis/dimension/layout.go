@@ -2,7 +2,6 @@ package dimension
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/analysis/runset"
 )
@@ -14,8 +13,6 @@ type Layout struct {
 	RelativeTo string  // the name of the row by whose values the others are divided
 	YScale     Scale   // the scale of the axis of a metric
 	WidthMM    float64 // the width of exported figures
-	// Former selects the charts of the releases before 0.7, whose file names a spec with such a version keeps.
-	Former bool
 }
 
 // Scale is the kind of an axis. With the zero value, it depends on the data.
@@ -107,23 +104,18 @@ func determines(points []Point, a, b Dimension) bool {
 // Longest returns the axis of the dimension with the most numeric values, and their number. It ignores a dimension
 // that makes no line, as the number of keys does if it varies only with the workload. Of equals, it takes the first.
 // It never takes the dimension except.
-func Longest(points []Point, except Dimension, former bool) (longest Axis, length int) {
+func Longest(points []Point, except Dimension) (longest Axis, length int) {
 	if len(points) == 0 {
 		return Axis{}, 0
 	}
 	for _, v := range points[0].Without(except) {
 		a, distinct := Axis{Dimension: v.Dimension()}, map[float64]bool{}
-		values := Along(points, a.Dimension)
-		for _, v := range values {
+		for _, v := range Along(points, a.Dimension) {
 			if v.Numeric() {
 				distinct[v.Position().Magnitude] = true
 			}
 		}
-		if !former {
-			a.Following = slices.DeleteFunc(numericTwins(points, a.Dimension), func(d Dimension) bool { return d == except })
-		} else if a.Dimension != Keys && slices.ContainsFunc(values, wasNoAxis) {
-			continue
-		}
+		a.Following = slices.DeleteFunc(numericTwins(points, a.Dimension), func(d Dimension) bool { return d == except })
 		// Settings that are swept together often scale a cluster, whose size is then the natural axis.
 		better := len(distinct) > length || len(distinct) == length && a.Setting == "machines" && slices.Contains(a.Following, longest.Dimension)
 		if better && slices.ContainsFunc(a.Panels(points), func(p Panel) bool { return p.Xs != nil }) {
@@ -131,12 +123,6 @@ func Longest(points []Point, except Dimension, former bool) (longest Axis, lengt
 		}
 	}
 	return longest, length
-}
-
-// wasNoAxis reports whether a value kept its dimension off the x-axis before version 0.7.
-func wasNoAxis(v Value) bool {
-	parameter := v.Within != "" && v.Setting != "multi-home" && v.Setting != "foreign-home"
-	return parameter || !v.Numeric() || v.Position().Prefix != "" || strings.HasSuffix(v.Text, "B")
 }
 
 // numericTwins returns the numeric dimensions whose values correspond one to one to those of d.

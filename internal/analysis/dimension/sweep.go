@@ -17,7 +17,7 @@ func Conditions(set *runset.Set, settings []string, l Layout) (conditions, follo
 	for _, d := range slices.DeleteFunc(expand(set, settings), byRows) {
 		// The set has already found the settings that are in step with each other.
 		at := slices.IndexFunc(conditions, func(o Dimension) bool {
-			return !l.Former && d.Within+o.Within != "" && d != Keys && o != Keys && set.InStep(o.Key(), d.Key())
+			return d.Within+o.Within != "" && d != Keys && o != Keys && set.InStep(o.Key(), d.Key())
 		})
 		switch {
 		case at < 0:

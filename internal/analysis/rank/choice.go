@@ -121,7 +121,7 @@ func (v *View) AtBestValues() *View {
 	best := &View{Comparison: new(*choice.Comparison), Layout: v.Layout, Axis: v.Axis, Base: v.Base, Of: choice}
 	best.choiceOf = best.Comparison // nothing is left to choose
 	if v.Layout.X == "" || slices.Contains(choice.Chosen, v.Axis.Dimension) {
-		best.Axis, _ = dimension.Longest(best.Points(), dimension.Dimension{}, false)
+		best.Axis, _ = dimension.Longest(best.Points(), dimension.Dimension{})
 	}
 	apart := slices.DeleteFunc(slices.Clone(choice.Chosen), func(d dimension.Dimension) bool { return !slices.Contains(v.Swept, d.Setting) })
 	alongAxis := slices.Equal(apart, []dimension.Dimension{v.Axis.Dimension})

@@ -89,9 +89,8 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 	}
 	c.nameRows()
 	c.shareBaselines()
-	if !l.Former { // unlimited values come last
-		slices.SortStableFunc(c.Configurations, func(x, y Configuration) int { return x.unlimitedValues() - y.unlimitedValues() })
-	}
+	// Unlimited values come last.
+	slices.SortStableFunc(c.Configurations, func(x, y Configuration) int { return x.unlimitedValues() - y.unlimitedValues() })
 	c.checkBounds()
 	c.formFamily()
 	return c

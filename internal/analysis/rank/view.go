@@ -95,15 +95,13 @@ func find(option, name string, all []dimension.Dimension, others ...string) (dim
 // any condition, because its values can otherwise be lines of the same chart.
 func (v *View) chooseAxis(results []*result.Result, promoted []dimension.Dimension) {
 	var most int
-	if v.Axis, most = dimension.Longest(v.Points(), v.Panels, v.Layout.Former); v.Layout.Former {
-		return
-	}
+	v.Axis, most = dimension.Longest(v.Points(), v.Panels)
 	for _, d := range dimension.ProtocolParams(v.Set) {
 		if d == v.Panels {
 			continue
 		}
 		c := arrange(v.By, runset.New(results), v.Layout, append(slices.Clone(promoted), d))
-		if axis, n := dimension.Longest(c.Points(), v.Panels, false); axis.Dimension == d && n > most {
+		if axis, n := dimension.Longest(c.Points(), v.Panels); axis.Dimension == d && n > most {
 			v.Comparison, v.Axis, most = c, axis, n
 		}
 	}

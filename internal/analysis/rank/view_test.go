@@ -57,7 +57,6 @@ func TestViewChoosesItsAxis(t *testing.T) {
 		want    string // the axis, and the numbers of configurations and of rows
 	}{
 		{epochSweep(1), dimension.Layout{}, "epoch 3 2"},
-		{epochSweep(1), dimension.Layout{Former: true}, " 1 4"},
 		{epochSweep(1), dimension.Layout{X: "protocol"}, " 1 4"},
 		{epochSweep(1, 2), dimension.Layout{}, "epoch 6 2"},
 		{epochSweep(1, 2, 3), dimension.Layout{}, "ops 3 4"},

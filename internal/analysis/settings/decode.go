@@ -99,7 +99,7 @@ func (v *Values) readSpec(s Stored) {
 	if json.Unmarshal(s.Spec, &raw) != nil {
 		return
 	}
-	for _, row := range settingtable.Rows {
+	for _, row := range settingtable.Stored {
 		if row.ImpliesDefault() && s.Fixed[row.Name] == "" {
 			v.text[row.Name] = row.Default
 		} else if row.IfAbsent != "" {

@@ -122,10 +122,10 @@ func (f *Finished) noteBeforeStart(r *result.Result, a advisor) {
 }
 
 // noteTooShort warns if the warm-up or the window is short relative to the mean age of the requests. It
-// also warns of a class with too few samples, and of drifting latency in an open loop.
+// also warns of a class with too few samples.
 func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 	const classMargin = 3
-	switch c, rare := &r.Confidence, f.Snapshot.Window.rareClass(); {
+	switch rare := f.Snapshot.Window.rareClass(); {
 	case f.Snapshot.shortWarmup():
 		r.AddNotes(note.WarmupTooShort.With(note.Args{Duration: a.warmup, Changes: a.steady(0)}))
 	case a.window/shortWindowAges < a.age:
@@ -135,7 +135,5 @@ func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 		r.AddNotes(note.RareClass.With(note.Args{
 			Subject: r.Classes[rare].Name, Count: n, Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
 		}))
-	case f.Plan.Former && f.Plan.OpenLoop && c.Batches > 0 && !c.LatencyNS.Known(): // that rule lacks Plan.latencyDrifts
-		r.AddNotes(note.LatencyDrifts.Note()) // no advice: an open loop at capacity never settles
 	}
 }

@@ -26,9 +26,6 @@ type Plan struct {
 	CanExtend   bool // the run could be given automatic lengths
 	OrdersLocks bool // all locks of a transaction are requested at once and in a global order, so they cannot thrash
 	Drifts      bool // the workload drifts, and the warm-up is the default
-
-	// Former selects the rule of versions 0.3 to 0.8, which may discount two signs of a collapse.
-	Former, DiscountsLockWaits, DiscountsRestarts bool
 }
 
 // PooledSeeds is the number of seeds from which their windows together, rather than each one, must be long enough for a

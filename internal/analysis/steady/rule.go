@@ -42,7 +42,7 @@ func (p *Plan) checkWarmup(step Step, s *Snapshot) Step {
 	switch {
 	case p.fixesLengths():
 		step.raised = true
-		step = p.openWindow(step, s, p.ShortestRequests)
+		step = p.openWindow(step, s)
 		step.Requests = p.driftWindow()
 		return step
 	case step.opening || !p.ExtendsWarmup || p.cannotCatchUp(s):
@@ -51,7 +51,7 @@ func (p *Plan) checkWarmup(step Step, s *Snapshot) Step {
 	case p.ExtendsRequests && !p.OpenLoop && !exhausted:
 		return Step{Requests: s.Ended + p.offset()}
 	}
-	return p.openWindow(step, s, p.ShortestRequests)
+	return p.openWindow(step, s)
 }
 
 // offset returns a number of requests from 1 to the number of clients, which is spread evenly over the seeds. Clients that
@@ -121,7 +121,7 @@ func (p *Plan) latencyDrifts(s *Snapshot) bool {
 	if p.ExtendsRequests {
 		ages = windowAges
 	}
-	return p.OpenLoop && !p.Former && s.Window.Length/ages < s.Window.LatencyAge
+	return p.OpenLoop && s.Window.Length/ages < s.Window.LatencyAge
 }
 
 // queues reports whether the requests of an open loop wait for a client, a device or a lock.
@@ -138,7 +138,7 @@ func (p *Plan) population(s *Snapshot) int {
 }
 
 func (p *Plan) fixesLengths() bool {
-	return p.Drifts && !p.Former && p.ExtendsWarmup && p.ExtendsRequests
+	return p.Drifts && p.ExtendsWarmup && p.ExtendsRequests
 }
 
 func (p *Plan) driftWindow() uint64 { return max(driftRequests, p.Requests) }

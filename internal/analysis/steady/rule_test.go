@@ -128,20 +128,6 @@ func TestAutocorrelationTime(t *testing.T) {
 	}
 }
 
-func TestFormerPooledWindowAfterARestartChain(t *testing.T) {
-	for _, c := range []struct {
-		discounts bool
-		attempts  int
-		backoff   float64
-		want      uint64
-	}{{true, 99, 0.74, 2000}, {true, 100, 0.74, 30_000}, {true, 100, 0.76, 10_000}, {false, 100, 0.76, 30_000}} {
-		p, s := Plan{DiscountsRestarts: c.discounts}, Snapshot{Totals: Totals{MostAttempts: c.attempts, Response: 1, Restarts: 0.9, Backoff: c.backoff}}
-		if got := p.formerPooledMinimum(&s); got != c.want {
-			t.Errorf("%+v: the window needs %d requests", c, got)
-		}
-	}
-}
-
 func TestRemedy(t *testing.T) {
 	for want, change := range map[string]func(*Plan){
 		"--extend both":                                    func(p *Plan) { p.ExtendsWarmup = false },

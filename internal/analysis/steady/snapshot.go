@@ -16,8 +16,7 @@ type Snapshot struct {
 	// MeanAge is the mean age of the open requests, averaged over time. That is E[R²] / 2E[R] for response times R,
 	// where the current age of an open request stands in for its response time. It estimates the autocorrelation time of
 	// the run, and far exceeds the mean latency if a few requests restart many times.
-	MeanAge      time.Duration
-	LongestTimer time.Duration // the protocol's longest timeout
+	MeanAge time.Duration
 
 	Window Window // not used during the warm-up
 }
@@ -26,11 +25,10 @@ type Snapshot struct {
 type Totals struct {
 	Ended           uint64
 	Work            uint64 // the operations of finished attempts, plus one for each attempt
-	MostAttempts    int
 	LongestResponse time.Duration
 
-	// These are in seconds. The time in backoff is part of that spent restarting.
-	Response, Blocking, Restarts, Backoff, Queueing float64
+	// These are in seconds.
+	Response, Blocking, Restarts, Queueing float64
 }
 
 // Window describes the measurement window so far.

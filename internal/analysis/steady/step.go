@@ -23,10 +23,8 @@ type Step struct {
 	// The remaining fields are what the rule remembers.
 
 	opening    bool   // the window opens at the next check
-	least      uint64 // the minimum number of requests in the window
 	workBefore uint64 // Totals.Work when the window opened
 	raised     bool   // the window may exceed its usual limits
-	formerMemory
 }
 
 // First returns the step with which a run starts.
@@ -46,37 +44,30 @@ func (p *Plan) Due(step *Step, n, work uint64, elapsed time.Duration) bool {
 	case step.Phase == WarmingUp:
 		return n >= step.Requests || elapsed >= p.longestWarmup() || p.fixesLengths() && work >= raisedLimitFactor*maxWarmupWork
 	default:
-		return n >= step.least && (n >= step.Requests || p.windowExhausted(step, n, work, elapsed))
+		return n >= p.ShortestRequests && (n >= step.Requests || p.windowExhausted(step, n, work, elapsed))
 	}
 }
 
 // AtTime returns the step that follows the check at step.At. It is a pure function.
 func (p *Plan) AtTime(step Step, s *Snapshot) Step {
-	switch {
-	case step.Phase != WarmingUp:
+	if step.Phase != WarmingUp {
 		return p.checkPrecision(step, s)
-	case p.Former:
-		return p.formerWarmup(step, s)
-	default:
-		return p.checkWarmup(step, s)
 	}
+	return p.checkWarmup(step, s)
 }
 
 // AtRequest returns the step that follows a check that is Due. It is a pure function.
 func (p *Plan) AtRequest(step Step, s *Snapshot) Step {
-	switch {
-	case step.Phase == WarmingUp: // A window opens at a time, so that Plan.Warmup can repeat it.
+	if step.Phase == WarmingUp { // A window opens at a time, so that Plan.Warmup can repeat it.
 		return Step{At: s.Elapsed.Truncate(time.Microsecond) + time.Microsecond, opening: true}
-	case p.Former:
-		return p.formerWindow(step, s)
-	default:
-		return p.checkWindow(step, s)
 	}
+	return p.checkWindow(step, s)
 }
 
-// openWindow ends the warm-up. The window has at least the given number of requests.
-func (p *Plan) openWindow(step Step, s *Snapshot, least uint64) Step {
-	step.Phase, step.At, step.Requests, step.least, step.workBefore = Measuring, 0, least, least, s.Work
+// openWindow ends the warm-up. The window has at least ShortestRequests.
+func (p *Plan) openWindow(step Step, s *Snapshot) Step {
+	step.Phase, step.At = Measuring, 0
+	step.Requests, step.workBefore = p.ShortestRequests, s.Work
 	if p.Precision > 0 {
 		step.At = s.Elapsed + firstPrecisionCheck
 	}
@@ -90,8 +81,7 @@ const firstPrecisionCheck = 100 * time.Millisecond
 
 // checkPrecision ends a run that has reached the precision that it asked for.
 func (p *Plan) checkPrecision(step Step, s *Snapshot) Step {
-	// With a fixed warm-up, the window has no minimum length and only the precision decides. This reproduces the
-	// runs that earlier releases have stored.
+	// With a fixed warm-up, the window has no minimum length and only the precision decides.
 	long := !p.ExtendsWarmup || s.Window.Length/windowAges >= s.MeanAge
 	if long && s.Window.Precise(p.Precision) {
 		step.Phase = Done

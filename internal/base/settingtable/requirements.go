@@ -25,7 +25,6 @@ var (
 	SkewedClocks    = &Requirement{"clock-skew", "a clock-skew above 0s", nil}
 
 	NoSQLSession = &Requirement{"workload", "a workload other than sql", nil}
-	MovingHotSet = &Requirement{"distribution", "distribution moving-hotspot", with("distribution", "moving-hotspot")}
 
 	AtPeak       = &Requirement{"clients", "clients peak", with("clients", "peak")}
 	ManyClients  = &Requirement{"clients", "more than " + defaultClients + " clients", nil}
@@ -65,14 +64,11 @@ var (
 	ServiceFault = &Requirement{"fault", "a fault of a service or a zone", message.Text("with faults of services or zones")}
 	NoDetection  = &Requirement{"failure-detection", "a run without failure detection, which a fault plan and its baseline need", nil}
 
-	NoDuration         = &Requirement{"duration", "no duration", nil}
-	DefaultWarmup      = &Requirement{"warmup", "the default warm-up", nil}
-	AutomaticWarmup    = &Requirement{"extend", "extend warmup or both", nil}
-	AutomaticWindow    = &Requirement{"extend", "extend requests or both", nil}
-	PooledOrOrdered    = &Requirement{"run-length", "run-length pooled, or protocol calvin or slog", nil}
-	AutomaticOrOpen    = &Requirement{"extend", "an automatic warm-up or window, or a rate", nil}
-	FormerStoppingRule = &Requirement{"stopping-rule", "stopping-rule v1", nil}
-	Checked            = &Requirement{"check", "check true", nil}
+	NoDuration      = &Requirement{"duration", "no duration", nil}
+	DefaultWarmup   = &Requirement{"warmup", "the default warm-up", nil}
+	AutomaticWarmup = &Requirement{"extend", "extend warmup or both", nil}
+	AutomaticWindow = &Requirement{"extend", "extend requests or both", nil}
+	Checked         = &Requirement{"check", "check true", nil}
 )
 
 // with returns the heading of a requirement on a setting, and on its value unless that is "".

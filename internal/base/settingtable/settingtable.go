@@ -88,9 +88,15 @@ func (r Row) DependsOnProtocol() bool {
 // that also holds for a part.
 func (r Row) ImpliesDefault() bool { return r.OmitDefault || parts.Is(r.Name) }
 
-// Named returns the row of a setting. It returns the zero Row for any other name, such as that of a parameter, or
-// of a setting from a later release.
-func Named(name string) Row { return find(Rows, name) }
+// Stored lists all settings that a result can have.
+var Stored = slices.Concat(Rows, Retired)
+
+// Named returns the row of a setting, which may be retired. It returns the zero Row for any other name, such as that
+// of a parameter, or of a setting from a later release.
+func Named(name string) Row { return find(Stored, name) }
+
+// IsRetired reports whether a setting is in Retired.
+func IsRetired(name string) bool { return find(Retired, name).Name != "" }
 
 // LabelsOf is like Named, but also knows the labels of some workload parameters and fields of links, and accepts either
 // name of a renamed setting.
@@ -116,7 +122,7 @@ func Default(name string) string { return Named(name).Default }
 // Timeouts names the settings that only runs with failure detection have.
 var Timeouts = []string{"election-timeout", "lease", "rpc-timeout"}
 
-// RequestCount names the settings that only say how many requests a run measures.
+// RequestCount names the settings that only say how many requests a run measures, including the retired ones.
 var RequestCount = []string{"requests", "extend", "run-length", "stopping-rule", "collapse-guard"}
 
 // Selectors names the keys of a spec that select among the combinations of its settings.

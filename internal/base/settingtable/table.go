@@ -102,10 +102,6 @@ var Rows = []Row{
 		Values: labels{"fifo": "Oldest first", "lifo": "Newest first", "priority": "By priority"},
 	},
 	{Name: "phases", Label: "Phases"},
-	{
-		Name: "hot-set", Default: "shared", OmitDefault: true, Requires: all(MovingHotSet), Label: "Moving hot set",
-		Values: labels{"shared": "One for all clients", "per-client": "One for each client"},
-	},
 
 	{
 		Name: "retry", Default: "exponential", Label: "Retry policy", AxisTitle: "Retry policy",
@@ -307,15 +303,6 @@ var Rows = []Row{
 		Name: "run-length", Default: "single", OmitDefault: true, Requires: all(AutomaticWindow), Label: "Window size",
 		Values: labels{"single": "For a single run", "pooled": "For a mean over seeds"},
 	},
-	{
-		Name: "stopping-rule", Default: "v2", OmitDefault: true, Requires: all(AutomaticOrOpen), Label: "Stopping rule",
-		Values: labels{"v2": "Since version 0.9", "v1": "Up to version 0.8"},
-	},
-	{
-		Name: "collapse-guard", Default: "auto", OmitDefault: true, Requires: all(ClosedLoop, AutomaticWindow, PooledOrOrdered, FormerStoppingRule),
-		Label:  "Test for a late collapse",
-		Values: labels{"auto": "Where needed", "always": "Always"},
-	},
 	{Name: "max-virtual-time", Default: "1h", Label: "Virtual time limit"},
 	{Name: "seed", Default: "1", Label: "Random seed"},
 	{Name: "starvation-after", Label: "Starvation threshold"},
@@ -329,6 +316,22 @@ var Rows = []Row{
 		Name: "check-window", Default: "0", Requires: all(Checked), Label: "Isolation check window", Unit: "transactions",
 		Values: labels{"0": "Automatic"},
 	},
+}
+
+// Retired lists the settings that only selected a former rule or a bug. No run has them, but stored results and specs
+// may. Each default is the value that stands for the current behaviour. The requirements only name the settings that
+// decided whether a result has the setting.
+var Retired = []Row{
+	{Name: "hot-set", Default: "shared", OmitDefault: true, Requires: on("distribution"), Label: "Moving hot set"},
+	{Name: "stopping-rule", Default: "v2", OmitDefault: true, Requires: on("extend"), Label: "Stopping rule"},
+	{Name: "collapse-guard", Default: "auto", OmitDefault: true, Requires: on("rate", "extend", "run-length", "stopping-rule"), Label: "Test for a late collapse"},
+}
+
+func on(settings ...string) (requirements []*Requirement) {
+	for _, name := range settings {
+		requirements = append(requirements, &Requirement{Setting: name})
+	}
+	return requirements
 }
 
 // otherNames has the labels of what is shown like a setting, but is not one.

@@ -26,8 +26,6 @@ type ProgressSetter interface {
 // Changes says how the load changes over time. The arrival rate of an open loop changes by Overload.Surges.
 type Changes struct {
 	Phases []Phase // in order of time, from 0; may be nil
-	// OwnHotSets leaves Progress.Rounds unset, so that each client moves a hot set by its own number of requests.
-	OwnHotSets bool
 }
 
 // Phase has the settings of a closed loop's clients from a time on.

@@ -133,9 +133,6 @@ func unknownsOf(costs []cost, t *table, rows []*row) (all []unknown, _ error) {
 func (r *row) startValues(t *table, c cost) (values []startValue, _ error) {
 	run := &r.runs[0]
 	for _, name := range c.settings {
-		if c.name == allCPU && r.spec.KeepsConstant(name) {
-			continue
-		}
 		value, err := rng.ParseDist(run.Get(name))
 		if name == networkName && err != nil {
 			net, err := run.Topology()

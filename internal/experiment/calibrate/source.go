@@ -52,7 +52,7 @@ func isParam(c spec.Change) bool { return c.Setting == protocolParam || c.Settin
 
 // parseCommand returns the settings of a command as results store it, or nil if it is not one of simulate run.
 func parseCommand(command string) (s Settings) {
-	if c := shell.ParseCommand(command); c.Program == "simulate run" {
+	if c := shell.ParseCommand(spec.CurrentCommand(command)); c.Program == "simulate run" {
 		for _, f := range c.Flags {
 			s.Add(f.Name, f.Value)
 		}

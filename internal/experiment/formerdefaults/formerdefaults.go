@@ -58,6 +58,9 @@ func explicit(r *reports.Result, run *spec.Run, changed map[string]bool) *report
 			stated[name] = run.Get(name)
 		}
 	}
+	for _, former := range spec.RetiredSettings(run, r.Version) {
+		stated[former.Setting] = former.Value
+	}
 	if r.Execution == nil {
 		c.Execution = &result.Execution{Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)}
 	}
@@ -101,16 +104,7 @@ func Needed(r *reports.Result) bool {
 func PinnedCommand(stored *reports.Result) string {
 	r := upgrade.Result(stored)
 	if Needed(r) {
-		return r.Command + " --defaults " + r.Version
+		return spec.CurrentCommand(r.Command) + " --defaults " + r.Version
 	}
 	return r.Command
-}
-
-// Command returns the command that repeats a result's run without --defaults: it has a flag for each former default.
-func Command(r *reports.Result) string {
-	run, err := spec.StoredRun(r.Spec, r.Version)
-	if err != nil {
-		return r.Command
-	}
-	return run.Command()
 }

@@ -57,7 +57,7 @@ var settingRules = map[string]rule{
 	"leaders": derived, "client-zones": derived, "service-failover": derived,
 	"full-replication": derived, "ordering-zone": derived, "dedicated-clients": derived,
 	"admission-order": derived, "attempt-timeout": derived, "backoff-factor": derived,
-	"phases": derived, "hot-set": excluded("only repeats the runs of earlier releases"),
+	"phases":   derived,
 	"deadline": derived, "cpu-log": derived, "log-syncs": derived, "disk-sync": derived, "shared-cpus": derived,
 
 	"replication":       excluded("only raft models faults; see faultFreeRules"),
@@ -69,7 +69,6 @@ var settingRules = map[string]rule{
 	"subject-to":        excluded("bounds a search over several runs"),
 
 	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "shorten": endsEarly, "run-length": endsEarly, "max-virtual-time": endsEarly,
-	"stopping-rule": endsEarly, "collapse-guard": endsEarly,
 	"check": weakerCheck, "check-window": weakerCheck,
 	"starvation-after": reportOnly, "starvation-rule": reportOnly, "starvation-attempts": reportOnly,
 	"schema": needsFile, "ycsb-file": needsFile, "data-dir": needsFile, "history": needsFile,

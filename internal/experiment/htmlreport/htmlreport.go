@@ -92,7 +92,6 @@ func runsOf(results []*reports.Result) ([]spec.Run, error) {
 func Layout(s *spec.Spec) dimension.Layout {
 	l := dimension.Layout{X: s.Get("x"), Panels: s.Get("panels"), RelativeTo: s.Get("relative-to"), YScale: dimension.Scale(s.Get("y-scale"))}
 	l.WidthMM, _ = strconv.ParseFloat(strings.TrimSuffix(s.Get("figure-width"), "mm"), 64) // The spec has checked it.
-	l.Former = s.HasFormerCharts() && l.X == "" && l.Panels == ""
 	return l
 }
 

@@ -47,7 +47,6 @@ func NewPeak(r *spec.Run) (*Peak, error) {
 		p.rule.unit = len(layout.Names)
 	}
 	p.base.Duration, p.base.Precision, p.base.History, p.base.DataDir = 0, 0, "", ""
-	p.base.CollapseGuard = "always" // value: the search must find the load at which throughput collapses
 	p.next = func() []probe { return p.rule.next(p.estimates().upToFailure()) }
 	p.runAt = p.probeRun
 	return p, nil

@@ -15,7 +15,7 @@ const stallElections = 10
 // Plan translates a run of Expand for the cluster, which does not depend on the simulator's settings.
 func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
 	config := load.Config{
-		Retry: run.RetryPolicy(), Think: run.Think, StartSpread: run.StartSpread, Pipeline: run.Pipeline, OwnHotSets: run.OwnHotSets(), GCInterval: run.GCInterval,
+		Retry: run.RetryPolicy(), Think: run.Think, StartSpread: run.StartSpread, Pipeline: run.Pipeline, GCInterval: run.GCInterval,
 		Warmup: run.Warmup, Duration: run.Duration, Requests: run.Requests, StarvationAttempts: run.StarvationAttempts,
 		Rate: run.Rate, MaxOpen: run.MaxOpen, MPL: run.MPL, KeepPlace: run.KeepPlace, Policies: run.Policies(), AttemptTimeout: run.AttemptTimeout,
 	}

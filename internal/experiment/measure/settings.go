@@ -46,13 +46,13 @@ var (
 		shards replicas machines replication commit placement leaders followers client-zones network fsync log-batch
 		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
 		starvation-after starvation-rule starvation-attempts history rate max-open mpl mpl-keep deadline fault
-		admission-order backoff-factor attempt-timeout hot-set`)
+		admission-order backoff-factor attempt-timeout`)
 	// modelCosts describe hardware, of which the cluster has its own.
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth
 		shared-cpus cpu-log log-syncs disk-sync`)
 	// predictionOnly settings are reported as not applying to the measurement.
 	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders
-		rpc-timeout shorten run-length stopping-rule collapse-guard max-virtual-time check-window`))
+		rpc-timeout shorten run-length max-virtual-time check-window`))
 )
 
 const noFailures = "a real run ends at its first failure"

@@ -11,12 +11,23 @@ import (
 	"interleave/internal/analysis/settings"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 )
 
 // commandKey identifies a configuration: it is the command of any of its runs, without the seed.
 func commandKey(command string) string {
 	return input.Printable(settings.ConfigurationOf(shell.ParseCommand(command)))
+}
+
+// experimentKey pairs a result with the run that repeats it in this version, whose command may differ. It returns "" for
+// a result whose settings this version cannot read.
+func experimentKey(r *reports.Result) string {
+	run, err := store.RequestedRun(r)
+	if err != nil {
+		return ""
+	}
+	return run.ExperimentKey()
 }
 
 func keyOf(r *reports.Result) string { return input.Printable(r.Settings().Configuration) }

@@ -332,19 +332,27 @@ func repeatsAll(old, tonight []*reports.Result) bool {
 // all if there are none. A run keeps its command if the spec takes the new defaults, and its settings
 // if the spec pins the version.
 func compareVersions(old, tonight []*reports.Result, tolerance regress.Tolerance) *regress.Report {
-	commands, matched := map[string]bool{}, map[string]bool{}
-	for _, r := range tonight {
-		commands[runset.RequestedCommand(r)] = true
+	keys := map[*reports.Result][]string{}
+	for _, r := range slices.Concat(old, tonight) {
+		keys[r] = []string{runset.RequestedCommand(r), experimentKey(r)}
 	}
-	kept := slices.DeleteFunc(slices.Clone(old), func(r *reports.Result) bool {
-		repeat := formerdefaults.Command(r)
-		matched[runset.RequestedCommand(r)], matched[repeat] = true, true
-		return !commands[runset.RequestedCommand(r)] && !commands[repeat]
-	})
+	// inCommon returns those of the results that have a counterpart among the others.
+	inCommon := func(results, others []*reports.Result) []*reports.Result {
+		known := map[string]bool{}
+		for _, r := range others {
+			for _, key := range keys[r] {
+				known[key] = key != ""
+			}
+		}
+		return slices.DeleteFunc(slices.Clone(results), func(r *reports.Result) bool {
+			return !slices.ContainsFunc(keys[r], func(key string) bool { return known[key] })
+		})
+	}
+	kept := inCommon(old, tonight)
 	var dropped []*reports.Result
 	if len(kept) > 0 {
 		dropped, _ = split(old, kept)
-		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[runset.RequestedCommand(r)] })
+		old, tonight = kept, inCommon(tonight, kept)
 	}
 	old, tonight = formerdefaults.Explicit(old, tonight)
 	rep := regress.CompareNearest(old, tonight, tolerance)

@@ -71,7 +71,7 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 			f.spec = "protocol: occ\ndistribution: [uniform, zipfian]\nclients: 24\nreplication: quorum\nrequests: 300\nwarmup: 0s\n"
 			want := []string{"1 run, identical to the baseline"}
 			if release == "0.8.0" {
-				want = append(want, "The runs keep the defaults of version 0.8.0: starvation-rule=late")
+				want = append(want, "starvation-rule late → overtaken")
 			}
 			f.expect(nil, want...)
 		case semver.Compare(release, "0.3.0") >= 0: // With their defaults, these runs have the same digests today.

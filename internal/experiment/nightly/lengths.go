@@ -12,7 +12,6 @@ import (
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/sim"
@@ -94,14 +93,14 @@ func (s *sizer) resume(h *history, b *baseline) {
 // lack the flags that now select its defaults.
 func (s *sizer) inherit(baseline []*reports.Result) {
 	for _, stored := range baseline {
-		want := commandKey(formerdefaults.Command(stored))
+		want := commandKey(experimentKey(stored))
 		for _, r := range s.specified {
 			key := commandKey(r.Command())
 			if _, known := s.requests[key]; known || !s.lacksLength(r) {
 				continue
 			}
 			for _, length := range []int{0, stored.Settings().Requests} {
-				if sized, err := withLength(r, length); err == nil && commandKey(sized.Command()) == want {
+				if sized, err := withLength(r, length); err == nil && commandKey(sized.ExperimentKey()) == want {
 					s.choose(key, length)
 					s.inherited[key] = true
 					break
@@ -114,10 +113,13 @@ func (s *sizer) inherit(baseline []*reports.Result) {
 // keepPooling gives each configuration the value of run-length that it has in the baseline. The default depends on the
 // number of seeds, so adding or dropping one would otherwise replace the runs of all seeds.
 func (s *sizer) keepPooling(baseline []*reports.Result) {
-	inBaseline := map[string]bool{}
+	type pooling struct {
+		key    string
+		pooled bool
+	}
+	inBaseline := map[pooling]bool{}
 	for _, r := range baseline {
-		inBaseline[keyOf(r)] = true
-		inBaseline[commandKey(formerdefaults.Command(r))] = true
+		inBaseline[pooling{commandKey(experimentKey(r)), r.Settings().PoolsSeeds}] = true
 	}
 	for i, r := range s.specified {
 		if !s.lacksLength(r) {
@@ -125,7 +127,7 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 		}
 		for _, value := range []string{r.RunLength, "single", "pooled"} {
 			r.RunLength = value
-			if sized, err := s.sized(r); err == nil && inBaseline[commandKey(sized.Command())] {
+			if sized, err := s.sized(r); err == nil && inBaseline[pooling{commandKey(sized.ExperimentKey()), sized.PoolsSeeds()}] {
 				s.specified[i] = r
 				break
 			}

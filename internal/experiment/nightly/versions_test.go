@@ -82,9 +82,7 @@ func recordedBy07(t *testing.T) *fixture {
 	f.spec, f.engine = "version: 0.7.0\n"+unversioned, byLog(0.08)
 	wantText(t, f.summary(nil), "Pilot runs lengthened 2 configurations")
 	asWritten := strings.NewReplacer(" --log-writes async", "", `"log-writes":"async",`, "", `"log-writes": "async",`, "",
-		" --collapse-guard always", "", `"collapse-guard":"always",`, "", `"collapse-guard": "always",`, "",
-		" --stopping-rule v1", "", `"stopping-rule":"v1",`, "", `"stopping-rule": "v1",`, "",
-		" --starvation-rule late", "", `"starvation-rule":"late",`, "", `"starvation-rule": "late",`, "", `"`+sim.Version+`"`, `"0.7.0"`)
+		`"`+sim.Version+`"`, `"0.7.0"`)
 	for name, text := range f.recorded() {
 		writeFile(t, filepath.Join(f.dir, name), asWritten.Replace(text))
 	}
@@ -93,7 +91,7 @@ func recordedBy07(t *testing.T) *fixture {
 }
 
 func TestNewDefaultIsNoRegression(t *testing.T) {
-	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async collapse-guard=always starvation-rule=late stopping-rule=v1. To adopt those of " + sim.Version
+	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async. To adopt those of " + sim.Version
 	for version, step := range map[string]string{"": "run the job once with --defaults", "version: 0.7.0\n": "set version to"} {
 		f := recordedBy07(t)
 		unversioned := f.spec
@@ -113,6 +111,21 @@ func TestNewDefaultIsNoRegression(t *testing.T) {
 		if text := f.summary(nil); !strings.Contains(text, "6 runs, identical to the baseline") || strings.Contains(text, "defaults") {
 			t.Errorf("after the new defaults were accepted: %s", text)
 		}
+	}
+}
+
+// The stopping rule of 0.7.0 ended these runs elsewhere, so their results say nothing about the code that the job watches.
+func TestBaselineUnderADroppedRuleNeitherPassesNorRegresses(t *testing.T) {
+	for _, throughput := range []float64{1000, 500} {
+		f := recordedBy07(t)
+		f.engine = after(withRate(throughput), func(_ spec.Run, r *reports.Result) { r.Digest += "ends elsewhere" })
+		text := f.summary(ErrRegression)
+		wantText(t, text, "the baseline is from an incompatible version", "stopping-rule v1 → v2")
+		if strings.Contains(text, "regressed since") || strings.Contains(text, "become the baseline") {
+			t.Errorf("throughput %g: %s", throughput, text)
+		}
+		f.accept("upgrade")
+		wantText(t, f.summary(nil), "6 runs, identical to the baseline")
 	}
 }
 

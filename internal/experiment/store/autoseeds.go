@@ -17,8 +17,11 @@ import (
 // directory has, so reading it does not depend on the rule that chose them.
 func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 	runs, err := s.Expand()
-	if err != nil || !s.HasAutoSeeds() {
-		return runs, err
+	if err != nil {
+		return nil, err
+	}
+	if !s.HasAutoSeeds() {
+		return withoutMerged(dir, s, runs), nil
 	}
 	possible := seeds.Possible(runs)
 	names, _, err := LocateRuns(dir, possible)
@@ -28,6 +31,31 @@ func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 		}
 	}
 	return runs, err
+}
+
+// withoutMerged leaves out the runs for which a directory has one file in common. Version 0.10 stored a single run for all
+// values of a parameter without effect.
+func withoutMerged(dir string, s *spec.Spec, runs []spec.Run) []spec.Run {
+	if s.Get("version") != "0.10.0" {
+		return runs
+	}
+	names, _, err := LocateRuns(dir, runs)
+	if err != nil { // The caller reports it when it looks for the files.
+		return runs
+	}
+	hasFile := map[string]bool{}
+	for i, name := range names {
+		if name != "" {
+			hasFile[runs[i].ExperimentKey()] = true
+		}
+	}
+	var kept []spec.Run
+	for i, name := range names {
+		if name != "" || !hasFile[runs[i].ExperimentKey()] {
+			kept = append(kept, runs[i])
+		}
+	}
+	return kept
 }
 
 // impliedRuns adds to the runs of Expand those that they imply, because a row with automatic seeds gets all seeds up to a look

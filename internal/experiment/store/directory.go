@@ -47,18 +47,21 @@ func RequestedRun(r *result.Result) (spec.Run, error) {
 
 // Missing returns the commands of the runs that the comparisons in directories ask for, and that are not among results.
 func Missing(paths []string, results []*result.Result) (commands []string) {
-	there := map[string]bool{}
+	there, ofOtherVersion := map[string]bool{}, map[string]bool{}
 	for _, r := range results {
 		// An older version may have written the same run's command differently.
 		if run, err := RequestedRun(r); err == nil {
 			there[run.Command()] = true
+			if r.Version != sim.Version {
+				ofOtherVersion[run.ExperimentKey()] = true
+			}
 		}
 	}
 	for _, path := range paths {
 		runs := plannedIn(path)
 		var lacking []string
 		for i := range runs {
-			if command := runs[i].Command(); !there[command] {
+			if command := runs[i].Command(); !there[command] && !(len(ofOtherVersion) > 0 && ofOtherVersion[runs[i].ExperimentKey()]) {
 				there[command] = true // in several directories it is one
 				lacking = append(lacking, command)
 			}
@@ -84,7 +87,7 @@ func LocateRuns(dir string, runs []spec.Run) (own, others []string, err error) {
 		return nil, nil, exit.Badf("%w", err)
 	}
 	own = make([]string, len(runs))
-	byName, byCommand := map[string]int{}, map[string]int{}
+	byName := map[string]int{}
 	for i := range runs {
 		byName[FileName(&runs[i])] = i
 	}
@@ -95,25 +98,44 @@ func LocateRuns(dir string, runs []spec.Run) (own, others []string, err error) {
 			others = append(others, f.Name())
 		}
 	}
-	for i := range runs {
-		if own[i] == "" && others != nil {
-			byCommand[runs[i].Command()] = i
+	if !slices.Contains(own, "") {
+		return own, others, nil
+	}
+	// Another version may have named a run differently, because names depend on defaults and on SQL text. Its spec may
+	// also have selected rules that no longer apply.
+	stored := map[string]*spec.Run{}
+	for _, name := range others {
+		if run, ok := runOfOtherVersion(filepath.Join(dir, name)); ok {
+			stored[name] = &run
 		}
 	}
-	// Another version may have named a run differently: names depend on defaults and on SQL text.
-	var unmatched []string
-	for _, name := range others {
-		if len(byCommand) > 0 {
-			if run, stored := runOfOtherVersion(filepath.Join(dir, name)); stored {
-				if i, ok := byCommand[run.Command()]; ok && own[i] == "" {
-					own[i] = name
-					continue
-				}
+	if len(stored) == 0 {
+		return own, others, nil
+	}
+	for _, keyOf := range []func(*spec.Run) string{(*spec.Run).Command, (*spec.Run).ExperimentKey} {
+		lacking := map[string][]int{} // the runs without a file, by key
+		for i := range runs {
+			if own[i] == "" {
+				key := keyOf(&runs[i])
+				lacking[key] = append(lacking[key], i)
 			}
 		}
-		unmatched = append(unmatched, name)
+		others = slices.DeleteFunc(others, func(name string) bool {
+			if stored[name] == nil {
+				return false
+			}
+			key := keyOf(stored[name])
+			if len(lacking[key]) == 0 {
+				return false
+			}
+			own[lacking[key][0]], lacking[key] = name, lacking[key][1:]
+			return true
+		})
 	}
-	return own, unmatched, nil
+	if len(others) == 0 {
+		return own, nil, nil
+	}
+	return own, others, nil
 }
 
 // runOfOtherVersion returns the run that another version stored in a file.
@@ -145,11 +167,12 @@ func RunFiles(dir string, log io.Writer) (files []string, planned bool, err erro
 		return others, false, err
 	}
 	others = slices.DeleteFunc(others, func(name string) bool {
-		refused := Refusal(filepath.Join(dir, name)) != nil
-		if refused {
+		// Another version may have expanded the spec into runs that this one refuses, or does not tell apart.
+		_, ofOtherVersion := runOfOtherVersion(filepath.Join(dir, name))
+		if ofOtherVersion {
 			own = append(own, name)
 		}
-		return refused
+		return ofOtherVersion
 	})
 	if len(others) > 0 {
 		fmt.Fprintf(log, "simulate: note: %s: ignored %s not in %s, such as %s\n", dir, units.Plural(len(others), "run"), SpecFile, input.Printable(others[0]))

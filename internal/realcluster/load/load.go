@@ -34,7 +34,6 @@ type Config struct {
 	Think       rng.Dist
 	StartSpread time.Duration
 	Pipeline    bool
-	OwnHotSets  bool                 // see clienthook.Changes
 	Priorities  txnproto.Prioritized // may be nil
 	GCInterval  time.Duration
 

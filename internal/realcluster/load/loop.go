@@ -181,7 +181,7 @@ func (l *Loop) advance() event.Time {
 func (l *Loop) draw(g txnproto.Generator, recycled txnproto.Program, arrival event.Time) txnproto.Program {
 	if moving, ok := g.(clienthook.ProgressSetter); ok {
 		moving.SetProgress(clienthook.Progress{
-			Elapsed: arrival.Sub(0), Rounds: uint64(l.requests) / uint64(len(l.Clients)), HasRounds: l.Rate == 0 && !l.OwnHotSets,
+			Elapsed: arrival.Sub(0), Rounds: uint64(l.requests) / uint64(len(l.Clients)), HasRounds: l.Rate == 0,
 		})
 	}
 	return g.Next(recycled)

@@ -45,7 +45,7 @@ var table = []row{
 	}},
 	{kind: caveat.PhaseBacklog, mark: "backlog", text: phaseBacklog},
 	{kind: caveat.OwnHotSets, mark: "own hot sets", critical: true, text: func(c statement) string {
-		return "each client of " + c.side + " moved its own hot set, so the clients drifted apart and conflicted too rarely"
+		return "each client of " + c.side + " moved its own hot set, so the clients drifted apart and conflicted too rarely; this version moves one hot set for all"
 	}},
 	{
 		kind: caveat.NoFault, mark: "no fault", critical: true, restates: []note.Kind{note.FaultNotStarted, note.FaultWithoutEffect},

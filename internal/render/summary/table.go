@@ -144,7 +144,7 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 // stacked returns the tables of a sweep of several dimensions as one, with a subheading for each. It leaves out the
 // variants that are weaker than serializable if they do not fit in room lines. It returns "" if the others do not fit.
 func (w *bodyWriter) stacked(room int) string {
-	x, _ := dimension.Longest(w.Points(), dimension.Dimension{}, false)
+	x, _ := dimension.Longest(w.Points(), dimension.Dimension{})
 	x = columnAxis(w.Comparison, x)
 	panels, all := panelsOf(w.Comparison, x), chooseRows(w.Comparison, math.MaxInt)
 	setting, values := axis(panels[0].Xs)

@@ -20,7 +20,7 @@ func (w *bodyWriter) valuesAsRows() (body summaryBody, ok bool) {
 	sweeps := w.Sweeps(w.Choosable)
 	ranked := len(sweeps) > 0
 	if !ranked {
-		longest, _ := dimension.Longest(w.Points(), dimension.Dimension{}, false)
+		longest, _ := dimension.Longest(w.Points(), dimension.Dimension{})
 		sweeps = w.Sweeps(func(d dimension.Dimension) bool { return d == columnAxis(w.Comparison, longest).Dimension })
 	}
 	arranged, lines := *w.Comparison, 0

@@ -86,8 +86,6 @@ type Shared struct {
 	BatchesHadChecks bool
 	// SearchedUnlocked is set when a search for SKIP LOCKED runs without its usual locks.
 	SearchedUnlocked bool
-	// LongestTimer is the longest delay for which a controller or a commit protocol has set a timer.
-	LongestTimer time.Duration
 	// PausedUntil is the latest end of the think times of programs that the shards execute.
 	PausedUntil event.Time
 	Purges      storage.PurgeLog

@@ -35,7 +35,6 @@ func (t *timers) init(h *Host, name string, kind event.Kind, expire func(arg uin
 
 func (t *timers) set(d time.Duration, arg uint64) event.Timer {
 	loop, at := t.h.c.loop, t.h.Now().Add(d)
-	t.h.c.LongestTimer = max(t.h.c.LongestTimer, d)
 	if t.h.c.Recorder != nil {
 		t.describe(arg)
 	}

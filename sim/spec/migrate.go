@@ -1,0 +1,253 @@
+package spec
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
+	"interleave/internal/engine/policies"
+	"interleave/txnproto/commit"
+)
+
+// A migration turns a stored spec or link into one of this release, in two steps. While the text is read, the parser
+// hands it the settings and parameters that no longer exist. Once all settings and the version are known, Spec.migrate
+// rewrites what has changed its meaning. After that, the version only selects defaults.
+type migration struct {
+	// retired names the retired settings that the text gives.
+	retired []string
+	// calvinCommit has the values of the parameter calvin.commit, under the key commit, until Spec.migrate has moved them.
+	calvinCommit assignments
+}
+
+var assignedWord = regexp.MustCompile(`\s+[\w-]+=\S+`)
+
+// withoutRetired returns the texts of a setting without their references to retired settings, which it notes. It
+// returns nothing for a retired setting itself.
+func (m *migration) withoutRetired(name string, texts []string, n *notes) (kept []string) {
+	drop := func(setting, values string) {
+		m.retired = append(m.retired, setting)
+		for value := range strings.SplitSeq(values, ",") {
+			// Any value of collapse-guard selected the former stopping rule.
+			if value = input.Unquote(strings.TrimSpace(value)); value != settingtable.Default(setting) || setting == collapseGuardName {
+				n.addFormerRule(setting + "=" + input.Printable(value))
+			}
+		}
+	}
+	dropWord := func(word string) string {
+		setting, value, _ := strings.Cut(strings.TrimSpace(word), "=")
+		if !settingtable.IsRetired(setting) {
+			return word
+		}
+		drop(setting, value)
+		return ""
+	}
+	for _, text := range texts {
+		switch {
+		case settingtable.IsRetired(name):
+			drop(name, text)
+		case name == rowsName:
+			kept = append(kept, assignedWord.ReplaceAllStringFunc(text, dropWord))
+		case name == conditionalName && strings.Contains(text, conditionalArrow):
+			when, then, _ := strings.Cut(text, conditionalArrow)
+			if rest := assignedWord.ReplaceAllStringFunc(then, dropWord); rest != "" || then == "" {
+				kept = append(kept, when+conditionalArrow+rest)
+			}
+		case name == togetherName || name == "x" || name == "panels":
+			if others := slices.DeleteFunc(strings.Split(text, ","), settingtable.IsRetired); len(others) > 0 {
+				kept = append(kept, strings.Join(others, ","))
+			}
+		default:
+			kept = append(kept, text)
+		}
+	}
+	return kept
+}
+
+// noteFormerRules notes the rules of the spec's version that would have applied to the runs.
+func (s *Spec) noteFormerRules(runs []Run) {
+	u := upgraderOf(s.given)
+	for _, release := range releases[s.given.releaseIndex():] {
+		for _, rule := range release.rules {
+			differs := func(r *Run) bool {
+				if strings.Contains(rule.setting, ".") {
+					return rule.isParamOf(r) && r.Param[rule.setting] == ""
+				}
+				return u.applies(&rule, r) && (settingtable.IsRetired(rule.setting) || r.Uses(rule.setting) && r.Get(rule.setting) != rule.value)
+			}
+			isGiven := s.given.has(rule.setting) || slices.Contains(s.migration.retired, rule.setting)
+			if !isGiven && anyRun(runs, differs) {
+				s.notes.addFormerRule(rule.setting + "=" + rule.value)
+			}
+		}
+	}
+}
+
+// migrate rewrites the assignments that would describe another experiment in this release. Doing so again changes nothing,
+// so a printed spec can keep its version. It leaves invalid settings for Expand to report.
+func (s *Spec) migrate() {
+	s.moveCalvinCommit()
+	switch s.given.version() {
+	case "0.1.0", "0.2.0", "0.3.0", "0.4.0":
+		s.dropIgnoredPageWrites()
+		s.keepUnnamedRuns()
+	case "0.5.0":
+		s.keepZoneWeights()
+		s.keepUnnamedRuns()
+	case "0.6.0":
+		s.keepUnnamedRuns()
+	}
+}
+
+// sweptRuns returns the runs of the spec's own sweep, before its rows and any validation, or nil if it has none.
+func (s *Spec) sweptRuns() []Run {
+	w, err := newSweep(s.given, s.MaxRuns)
+	if err != nil {
+		return nil
+	}
+	runs, err := w.expand()
+	if err != nil {
+		return nil
+	}
+	return runs
+}
+
+// dropIgnoredPageWrites limits page-writes=commit to the protocols with which it can take effect. Up to version 0.4, the
+// others ignored it. If the spec also has the value later, they keep those runs, and the sweep skips the rest.
+func (s *Spec) dropIgnoredPageWrites() {
+	const name = "page-writes"
+	entry := s.given[name]
+	if !slices.Contains(entry.values, "commit") { // value: the only one that was ignored
+		return
+	}
+	var forcing, ignoring []string
+	for _, r := range s.sweptRuns() {
+		if r.cannotForcePages() != "" {
+			ignoring = append(ignoring, r.Protocol)
+		} else if r.PageWrites == "commit" { // value: as above
+			forcing = append(forcing, r.Protocol)
+		}
+	}
+	if ignoring == nil || forcing != nil && len(entry.values) > 1 {
+		return
+	}
+	delete(s.given, name)
+	for _, protocol := range slices.Compact(slices.Sorted(slices.Values(forcing))) {
+		s.given.addForProtocol(protocol, name+"=commit", entry.source)
+	}
+	ignoring = slices.Compact(slices.Sorted(slices.Values(ignoring)))
+	s.notes.add(fmt.Sprintf("%s commit has no effect with protocol %s, as in version %s", name, strings.Join(ignoring, ", "), s.given.version()))
+}
+
+// addForProtocol adds a conditional setting, as NAME=VALUE, for the runs of one protocol.
+func (a assignments) addForProtocol(protocol, pair string, from source) {
+	entry := a[conditionalName]
+	text := "protocol=" + protocol + " " + conditionalArrow + " " + pair
+	a[conditionalName] = assignment{values: append(slices.Clone(entry.values), text), source: max(entry.source, from)}
+}
+
+// keepUnnamedRuns covers the rows of versions up to 0.6, which only selected among the runs of the sweep. The default
+// protocols ran beside them, and a row with a value that no run had was empty.
+func (s *Spec) keepUnnamedRuns() {
+	entry, ok := s.given[rowsName]
+	rows, err := s.given.parseRows()
+	if !ok || err != nil {
+		return
+	}
+	if !s.given.has("protocol") {
+		withoutRows := maps.Clone(s.given)
+		delete(withoutRows, rowsName)
+		s.given["protocol"] = assignment{values: strings.Split(withoutRows.get("protocol"), ","), source: entry.source}
+	}
+	// Those versions refused other keys, so a row with one was written for a later release.
+	isLaterKey := func(key string) bool { return !isRowDesign(key) && !strings.HasPrefix(key, "param.") }
+	runs := s.sweptRuns()
+	var kept []string
+	for _, row := range rows {
+		if runs == nil || row.selects() || slices.ContainsFunc(row.replaces, isLaterKey) || anyRun(runs, row.matches) {
+			kept = append(kept, row.text)
+		} else {
+			s.notes.add(fmt.Sprintf("the row %s has no runs: in version %s, a row only selects among the runs of the sweep", row.name, s.given.version()))
+		}
+	}
+	s.given[rowsName] = assignment{values: kept, source: entry.source}
+	if kept == nil {
+		delete(s.given, rowsName)
+	}
+}
+
+// keepZoneWeights covers version 0.5, in which dc:2 in client-zones was a weight even if the network had a zone dc-2. It
+// scales such weights until they have no other reading.
+func (s *Spec) keepZoneWeights() {
+	entry, ok := s.given[clientZonesName]
+	if !ok {
+		return
+	}
+	values := slices.Clone(entry.values)
+	for _, network := range slices.Concat(s.given["network"].values, s.given[regionsName].values) {
+		for i, text := range values {
+			if weights, isAmbiguous := unambiguousWeights(text, network); isAmbiguous {
+				values[i] = weights
+				s.notes.add(fmt.Sprintf("%s: %s has weights in version %s, and is now written %s", clientZonesName, text, s.given.version(), weights))
+			}
+		}
+	}
+	s.given[clientZonesName] = assignment{values: values, source: entry.source}
+}
+
+// calvinCommit is the parameter that the setting commit replaced.
+const calvinCommit = "calvin.commit"
+
+// isCalvinCommit reports whether a parameter's name stands for calvinCommit. A user's protocol may have one named commit.
+func isCalvinCommit(name string) bool {
+	if name != "commit" {
+		return name == calvinCommit
+	}
+	return !slices.ContainsFunc(policies.AllOwners(), func(o policies.Owner) bool { return hasParam(o.Params, name) })
+}
+
+// setCalvinCommit parses values of calvinCommit as those of the setting commit.
+func (m *migration) setCalvinCommit(p parser, texts []string) error {
+	if m.calvinCommit == nil {
+		m.calvinCommit = assignments{}
+	}
+	p.given = m.calvinCommit
+	return p.setAll("commit", texts, true)
+}
+
+// moveCalvinCommit replaces calvinCommit by the setting commit, for the runs of calvin.
+func (s *Spec) moveCalvinCommit() {
+	entry, ok := s.migration.calvinCommit["commit"]
+	s.migration.calvinCommit = nil
+	isDefault := func(a assignment) bool { return slices.Equal(a.values, []string{commit.Default}) }
+	own, isGiven := s.given["commit"]
+	protocols := s.given.valuesOf("protocol")
+	if !ok || isDefault(entry) || !slices.Contains(protocols, "calvin") || isGiven && (!isDefault(own) || own.source > entry.source) {
+		return
+	}
+	delete(s.given, "commit")
+	switch {
+	case len(protocols) == 1:
+		s.given["commit"] = entry
+	case len(entry.values) == 1:
+		s.given.addForProtocol("calvin", "commit="+entry.values[0], entry.source)
+	default: // A conditional setting cannot be swept, so the other protocols gain runs. They keep those with the default.
+		if !slices.Contains(entry.values, commit.Default) {
+			entry.values = append(entry.values, commit.Default)
+		}
+		s.given["commit"] = entry
+		s.notes.add("the sweep of " + calvinCommit + " is now one of commit, which applies to all protocols")
+	}
+}
+
+// migrateCalvinCommit replaces calvinCommit in a stored run by the setting commit.
+func (r *Run) migrateCalvinCommit() {
+	if name := r.Param[calvinCommit]; name != "" && name != commit.Default && registry.Is(registry.Protocol, r.Protocol, "calvin") {
+		r.Commit = name
+	}
+	delete(r.Param, calvinCommit)
+}

@@ -1,0 +1,16 @@
+package spec
+
+import "interleave/internal/analysis/steady"
+
+// PlanOf returns what the settings of r say about its length. The caller must clear Drifts unless the workload drifts. It is
+// part of the simulator's implementation.
+func PlanOf(r *Run) steady.Plan {
+	warmup, requests := ShortestLength(r)
+	return steady.Plan{
+		Clients: r.Clients, OpenLoop: r.Rate > 0, Seed: uint64(r.Seed),
+		Warmup: r.Warmup, Requests: uint64(r.Requests), ShortestWarmup: warmup, ShortestRequests: uint64(requests),
+		ExtendsWarmup: r.ExtendsWarmup(), ExtendsRequests: r.ExtendsRequests(), CanExtend: r.canExtend(extendWarmup), Pooled: r.PoolsSeeds(),
+		Duration: r.Duration, MaxVirtualTime: r.MaxVirtualTime, Precision: r.Precision,
+		OrdersLocks: r.ordersGlobally(), Drifts: r.Warmup == max(scaledWarmup(r.Clients, r.Rate, 0), baseWarmup),
+	}
+}
