@@ -239,9 +239,9 @@ var textKinds = []struct {
 
 var firstYAMLKey = regexp.MustCompile(`^(?:\s*(?:#.*|---)?\n)*([a-z-]+):\s`)
 
-// kindOfText returns the kind of a file that begins with head, in any encoding, or nil.
+// kindOfText returns the kind of a file that begins with head, or nil.
 func kindOfText(head []byte) *fileKind {
-	head, _ = io.ReadAll(input.NewReader(bytes.NewReader(head))) // head may end within a character.
+	head, _ = io.ReadAll(input.NewReader(bytes.NewReader(head))) // The text before a decoding error is enough.
 	keys := topLevelKeys(head)
 	for _, k := range jsonKinds {
 		if !slices.ContainsFunc(k.keys, func(key string) bool { return !keys[key] }) {

@@ -57,8 +57,8 @@ func recordSpec(r *outfiles.Request, s settingsFlags) error {
 
 // restoreSearch returns the plan of a stored request.
 func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
-	var r outfiles.Request
-	if err := reportjson.Read([]byte(text), &r, 0, outfiles.RequestVersion); err != nil {
+	r, err := outfiles.ReadRequest(text)
+	if err != nil {
 		return nil, err
 	}
 	s := &settingsFlags{defaults: r.Defaults, inputs: &inputFiles{contents: r.Files, sealed: true}}

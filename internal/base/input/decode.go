@@ -1,153 +1,111 @@
 package input
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
 	"io"
-	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 	"golang.org/x/text/transform"
 )
 
-// NewReader decodes r as a stream of UTF-8 text with LF line endings.
-//
-// It reads UTF-8, UTF-16 and UTF-32, converts CRLF and CR, and drops byte order marks at the start
-// of a line, where concatenating files leaves them. Bytes that are not valid UTF-8 are read as
-// Windows-1252. Binary files fail with an error that names their format, if it is a common one.
+// ErrEncoding is wrapped by the error for a file that is binary, or has an encoding that NewReader does not accept.
+var ErrEncoding = errors.New("want a plain text file, saved as UTF-8")
+
+// NewReader returns the text of r as UTF-8 with LF line endings. r must be UTF-8, or UTF-16 with a byte order mark.
+// Anything else ends the text with an error that names the line and wraps [ErrEncoding].
 func NewReader(r io.Reader) io.Reader {
-	buffered := bufio.NewReader(r)
-	head, err := buffered.Peek(8)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return failedReader{err}
-	}
-	for _, f := range otherFormats {
-		if bytes.HasPrefix(head, []byte(f.magic)) {
-			return failedReader{fmt.Errorf("%s: want plain text", f.name)}
-		}
-	}
-	r = buffered
-	if err != nil {
-		r = bytes.NewReader(head) // a terminal would wait for a second end of file
-	}
-	if e := wideEncoding(head); e != nil {
-		r = e.NewDecoder().Reader(r)
-	}
-	return transform.NewReader(r, &normalizer{})
+	decoded := transform.NewReader(r, transform.Chain(unicode.BOMOverride(transform.Nop), encoding.UTF8Validator))
+	lines := &normalizer{}
+	return &reader{transform.NewReader(decoded, lines), lines}
 }
 
-type failedReader struct{ err error }
-
-func (r failedReader) Read([]byte) (int, error) { return 0, r.err }
-
-var otherFormats = []struct{ magic, name string }{
-	{"\x1f\x8b", "compressed with gzip"},
-	{"\x28\xb5\x2f\xfd", "compressed with zstd"},
-	{"\xfd7zXZ", "compressed with xz"},
-	{"PK\x03\x04", "a ZIP archive or an office document"},
-	{"%PDF-", "a PDF document"},
-	{`{\rtf`, "an RTF document"},
-	{"PGDMP", "a pg_dump archive"},
-	{"SQLite f", "a SQLite database"},
+// reader adds the line to the error of the decoder.
+type reader struct {
+	text  io.Reader
+	lines *normalizer
 }
 
-// wideEncoding recognises UTF-16 and UTF-32 by the byte order mark, and UTF-16 also by two
-// leading Latin characters. It returns nil for anything else.
-func wideEncoding(head []byte) encoding.Encoding {
-	has := func(mark string) bool { return bytes.HasPrefix(head, []byte(mark)) }
-	zerosAt := func(i int) bool {
-		return len(head) >= 4 && head[i] == 0 && head[i+2] == 0 && head[1-i] != 0 && head[3-i] != 0
+func (r *reader) Read(p []byte) (int, error) {
+	n, err := r.text.Read(p)
+	if errors.Is(err, encoding.ErrInvalidUTF8) {
+		err = fmt.Errorf("line %d is not valid UTF-8: %w", r.lines.completed+1, ErrEncoding)
 	}
-	switch {
-	case has("\xff\xfe\x00\x00"):
-		return utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)
-	case has("\x00\x00\xfe\xff"):
-		return utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)
-	case has("\xff\xfe") || zerosAt(1):
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case has("\xfe\xff") || zerosAt(0):
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	default:
-		return nil
-	}
+	return n, err
 }
 
-// normalizer is the part of NewReader that works on single-byte encodings and UTF-8.
+// normalizer applies the replacements to valid UTF-8, and counts the lines. It refuses NUL bytes, which UTF-16 without a
+// byte order mark has.
 type normalizer struct {
-	lines   int  // completed so far
-	midLine bool // the current line has text
-	afterCR bool
+	transform.NopResetter
+	completed int  // lines
+	midLine   bool // the current line has text
+	afterCR   bool
 }
 
-// damagedMicro is what Windows PowerShell's redirection makes of µs, under the code pages 437 and 850. CSV has that
-// unit, as have the specs and results of releases up to 0.8.
-var damagedMicro = [...]string{"┬╡s", "┬Ás"}
-
-func (n *normalizer) Reset() { *n = normalizer{} }
+// replacements must not make the text longer.
+var replacements = []struct {
+	old, new    []byte
+	atLineStart bool
+}{
+	{old: []byte("\r"), new: []byte("\n")},
+	// Concatenating files leaves their byte order marks.
+	{old: []byte("\ufeff"), atLineStart: true},
+	// Windows PowerShell's redirection makes these of µs, under the code pages 437 and 850. CSV has that unit, as have
+	// the specs and results of releases up to 0.8.
+	{old: []byte("┬╡s"), new: []byte("µs")},
+	{old: []byte("┬Ás"), new: []byte("µs")},
+}
 
 func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	for read < len(src) {
-		if len(dst)-written < utf8.UTFMax {
+		text, size, err := n.next(src[read:], atEOF)
+		if err != nil {
+			return written, read, err
+		}
+		if len(text) > len(dst)-written {
 			return written, read, transform.ErrShortDst
 		}
-		if k := copy(dst[written:], asciiPrefix(src[read:])); k > 0 {
-			written, read, n.midLine, n.afterCR = written+k, read+k, true, false
-			continue
-		}
-		c, size := utf8.DecodeRune(src[read:])
-		if c == utf8.RuneError && size == 1 {
-			if !atEOF && !utf8.FullRune(src[read:]) {
-				return written, read, transform.ErrShortSrc
-			}
-			c = fromWindows1252(src[read])
-		}
-		for _, damaged := range damagedMicro {
-			if rest := string(src[read:min(len(src), read+len(damaged))]); rest == damaged {
-				c, size = 'µ', len(damaged)-len("s")
-			} else if !atEOF && strings.HasPrefix(damaged, rest) {
-				return written, read, transform.ErrShortSrc
-			}
-		}
-		switch {
-		case c == 0:
-			return written, read, fmt.Errorf("line %d has a NUL byte (binary file or mixed encodings): want UTF-8 or UTF-16 text", n.lines+1)
-		case c == '\n' && n.afterCR, c == '\ufeff' && !n.midLine:
-		case c == '\n' || c == '\r':
-			dst[written] = '\n'
-			written++
-			n.lines++
-			n.midLine = false
-		default:
-			written += utf8.EncodeRune(dst[written:], c)
-			n.midLine = true
-		}
-		n.afterCR = c == '\r'
+		written += copy(dst[written:], text)
 		read += size
+		n.afterCR = src[read-1] == '\r'
+		if len(text) > 0 {
+			n.completed += bytes.Count(text, []byte("\n"))
+			n.midLine = text[len(text)-1] != '\n'
+		}
 	}
 	return written, read, nil
 }
 
-// asciiPrefix returns the leading bytes that need no conversion.
-func asciiPrefix(b []byte) []byte {
-	for i, c := range b {
-		if c < ' ' || c >= utf8.RuneSelf {
-			return b[:i]
+// next returns the text that stands for the first size bytes of src.
+func (n *normalizer) next(src []byte, atEOF bool) (text []byte, size int, err error) {
+	if src[0] == 0 {
+		return nil, 0, fmt.Errorf("line %d has a NUL byte: %w", n.completed+1, ErrEncoding)
+	}
+	if n.afterCR && src[0] == '\n' {
+		return nil, 1, nil // The CR has ended this line.
+	}
+	for _, r := range replacements {
+		switch {
+		case r.atLineStart && n.midLine:
+		case bytes.HasPrefix(src, r.old):
+			return r.new, len(r.old), nil
+		case !atEOF && bytes.HasPrefix(r.old, src):
+			return nil, 0, transform.ErrShortSrc
 		}
 	}
-	return b
-}
-
-// fromWindows1252 keeps the five unassigned bytes distinct, so that different names and values
-// in any single-byte encoding remain different.
-func fromWindows1252(b byte) rune {
-	if c := charmap.Windows1252.DecodeByte(b); c != utf8.RuneError {
-		return c
+	// The text stays as it is up to the next byte that may need attention.
+	size = len(src)
+	stopAt := func(c byte) {
+		if i := bytes.IndexByte(src[1:size], c); i >= 0 {
+			size = 1 + i
+		}
 	}
-	return rune(b)
+	for _, r := range replacements {
+		stopAt(r.old[0])
+	}
+	stopAt(0)
+	return src[:size], size, nil
 }

@@ -2,6 +2,8 @@ package input
 
 import (
 	"bytes"
+	"errors"
+	"io"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -9,17 +11,13 @@ import (
 )
 
 var encodings = map[string]string{
-	"UTF-8":            "a\né€\n",
-	"BOM":              "\xef\xbb\xbfa\né€\n",
-	"concatenated":     "\xef\xbb\xbfa\n\xef\xbb\xbfé€\n",
-	"CRLF":             "a\r\né€\r\n",
-	"CR":               "a\ré€\r",
-	"Windows-1252":     "a\n\xe9\x80\n",
-	"PowerShell":       "\xff\xfea\x00\r\x00\n\x00\xe9\x00\xac\x20\r\x00\n\x00",
-	"UTF-16BE":         "\xfe\xff\x00a\x00\n\x00\xe9\x20\xac\x00\n",
-	"UTF-16LE, no BOM": "a\x00\n\x00\xe9\x00\xac\x20\n\x00",
-	"UTF-16BE, no BOM": "\x00a\x00\n\x00\xe9\x20\xac\x00\n",
-	"UTF-32LE":         "\xff\xfe\x00\x00a\x00\x00\x00\n\x00\x00\x00\xe9\x00\x00\x00\xac\x20\x00\x00\n\x00\x00\x00",
+	"UTF-8":        "a\né€\n",
+	"BOM":          "\xef\xbb\xbfa\né€\n",
+	"concatenated": "\xef\xbb\xbfa\n\xef\xbb\xbfé€\n",
+	"CRLF":         "a\r\né€\r\n",
+	"CR":           "a\ré€\r",
+	"PowerShell":   "\xff\xfea\x00\r\x00\n\x00\xe9\x00\xac\x20\r\x00\n\x00",
+	"UTF-16BE":     "\xfe\xff\x00a\x00\n\x00\xe9\x20\xac\x00\n",
 }
 
 func TestEncodings(t *testing.T) {
@@ -34,15 +32,40 @@ func TestEncodings(t *testing.T) {
 	}
 }
 
-func TestRefusals(t *testing.T) {
-	for data, want := range map[string]string{
-		"\x1f\x8b\x08":            "f: compressed with gzip",
-		"a: 1\nb\x00:\x00":        "f: line 2 has a NUL byte",
-		strings.Repeat("x", 1025): "f: larger than the limit of 1 KiB",
+func TestOtherEncodingsAreRefused(t *testing.T) {
+	for name, c := range map[string]struct{ data, want string }{
+		"Windows-1252":         {"a\r\n\xe9\x80\r\n", "line 2 is not valid UTF-8"},
+		"Shift JIS after BOM":  {"\xef\xbb\xbfa\r\x93\xfa\x96\x7b\r", "line 2 is not valid UTF-8"},
+		"beyond the buffers":   {strings.Repeat("é€\n", 3000) + "\xe9\n", "line 3001 is not valid UTF-8"},
+		"truncated character":  {"a\n\xe2\x82", "line 2 is not valid UTF-8"},
+		"gzip":                 {"\x1f\x8b\x08", "line 1 is not valid UTF-8"},
+		"UTF-16LE without BOM": {"a\x00\n\x00", "line 1 has a NUL byte"},
+		"UTF-16BE without BOM": {"\x00a\x00\n", "line 1 has a NUL byte"},
+		"UTF-32LE":             {"\xff\xfe\x00\x00a\x00\x00\x00", "line 1 has a NUL byte"},
+		"UTF-16 after UTF-8":   {"a: 1\nb\x00:\x00", "line 2 has a NUL byte"},
 	} {
-		if _, err := Decode("f", []byte(data), 1024); err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Errorf("%.20q: %v, want %s", data, err, want)
+		want := "f: " + c.want + ": want a plain text file, saved as UTF-8"
+		for _, r := range []io.Reader{strings.NewReader(c.data), iotest.OneByteReader(strings.NewReader(c.data))} {
+			if _, err := Read("f", r, 1<<20); !errors.Is(err, ErrEncoding) || err.Error() != want {
+				t.Errorf("%s: %v, want %s", name, err, want)
+			}
 		}
+	}
+}
+
+func TestReplacements(t *testing.T) {
+	const text, want = "\ufeff\ufeffa\ufeff\r\ufeff\n\r\r\n5┬╡s 5┬Ás ┬╡ ┬", "a\ufeff\n\n\n\n5µs 5µs ┬╡ ┬"
+	for _, r := range []io.Reader{strings.NewReader(text), iotest.OneByteReader(strings.NewReader(text))} {
+		if got, err := Read("f", r, 1024); err != nil || string(got) != want {
+			t.Errorf("got %q (%v), want %q", got, err, want)
+		}
+	}
+}
+
+func TestLimit(t *testing.T) {
+	const want = "f: larger than the limit of 1 KiB"
+	if _, err := Decode("f", bytes.Repeat([]byte("x"), 1025), 1024); err == nil || err.Error() != want {
+		t.Errorf("%v, want %s", err, want)
 	}
 }
 

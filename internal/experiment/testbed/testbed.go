@@ -81,7 +81,7 @@ var (
 // detectBytes is the length of the prefix that Detect examines.
 const detectBytes = 64 << 10
 
-// Detect returns the format of a file, in any encoding, from its beginning.
+// Detect returns the format of a file from its beginning.
 func Detect(data []byte) Format {
 	head := make([]byte, detectBytes)
 	n, _ := io.ReadFull(input.NewReader(bytes.NewReader(data)), head) // Read reports a decoding error.

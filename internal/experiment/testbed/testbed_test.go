@@ -226,7 +226,7 @@ func TestEncodingsAndLetterCase(t *testing.T) {
 		}
 		for name, text := range map[string]string{
 			"CRLF": edit(sample, "\n", "\r\n"), "CR": edit(sample, "\n", "\r"), "BOM": "\ufeff" + sample, "UTF-16": string(wide),
-			"Latin-1": edit(sample, "secret", "s\xe9cret", "ns */", "\xb5s */"), "no-break spaces": edit(sample, " ", "\u00a0"),
+			"not ASCII": edit(sample, "secret", "sécret", "ns */", "µs */"), "no-break spaces": edit(sample, " ", "\u00a0"),
 			"tabs": edit(sample, " ", "\t"), "upper case": strings.ToUpper(sample), "lower case": strings.ToLower(sample),
 		} {
 			if got, want := describe(text), describe(sample); got != want || Detect([]byte(text)) != Detect([]byte(sample)) {

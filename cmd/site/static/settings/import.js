@@ -110,7 +110,7 @@ function keepLatestSource({target}) {
 }
 
 /**
- * Returns the bytes of a file in base64. The simulator detects their encoding.
+ * Returns the bytes of a file in base64. The simulator decodes them.
  * @param {File} file
  * @returns {Promise<Upload>}
  */
