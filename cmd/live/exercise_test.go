@@ -60,7 +60,7 @@ func TestVerdictDependsOnIsolation(t *testing.T) {
 		{"si", "snapshot", true, true, allowed},
 		{"none", "none", true, true, allowed},
 	} {
-		e := compare(t, &Page{}, releasedExercise+"&protocol="+c.protocols+"&isolation="+c.level).Asked
+		e := run(t, releasedExercise+"&protocol="+c.protocols+"&isolation="+c.level).exercise
 		if e.Solved != c.solved || e.Weakened != c.weakened || e.Verdict != c.verdict || (e.Code == releasedCode) != (c.level == "") {
 			t.Errorf("%+v: got %+v", c, e)
 		}

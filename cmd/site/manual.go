@@ -27,7 +27,7 @@ type searchEntry struct {
 	Text    string `json:"text"`
 }
 
-// addManual adds the pages of the manual, the files that they link to, redirects from former pages, and the search index.
+// addManual adds the pages of the manual, the files that they link to, and the search index.
 func addManual(files map[string][]byte) error {
 	m, err := manual.Render(interleave.Source())
 	if err != nil {
@@ -48,12 +48,6 @@ func addManual(files map[string][]byte) error {
 	}
 	for _, page := range pages {
 		if files[page.URL], err = execute("manual.html", manualPage{frame{sim.Version, true}, page, m.Parts, rootOf(page.URL)}); err != nil {
-			return err
-		}
-	}
-	for _, move := range manual.Moves() {
-		from, to := move.URLs()
-		if files[from], err = execute("moved.html", rootOf(from)+to); err != nil {
 			return err
 		}
 	}

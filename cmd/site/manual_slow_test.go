@@ -26,11 +26,3 @@ func TestManualTab(t *testing.T) {
 	followToPage(p, `.top [data-view=labs]`)
 	p.Wait(`document.querySelector('.labs') !== null`)
 }
-
-func TestFormerPageOfTheManual(t *testing.T) {
-	t.Parallel()
-	p := native.open(t, "view=labs")
-	// In a frame, the redirect does not interrupt the script that waits for it.
-	p.Eval(`document.body.append(Object.assign(document.createElement('iframe'), {id: 'former', src: 'manual/reference/tuning.html'}))`, nil)
-	p.Wait(`document.getElementById('former').contentDocument?.querySelector('article :target')?.textContent === 'Tuning'`)
-}

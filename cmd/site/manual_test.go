@@ -37,13 +37,8 @@ func TestManualPages(t *testing.T) {
 		if path.Ext(name) != ".html" {
 			continue
 		}
-		isRedirect := !strings.Contains(string(content), "<base ")
 		for _, m := range link.FindAllStringSubmatch(string(content), -1) {
-			target := m[1]
-			if isRedirect { // Its link is relative to the page, and not to the root.
-				target = path.Join(path.Dir(name), target)
-			}
-			to, err := url.Parse(target)
+			to, err := url.Parse(m[1])
 			switch {
 			case err != nil:
 				t.Errorf("%s: %v", name, err)

@@ -17,9 +17,6 @@
 // [NativeHandler] serves the same views without WebAssembly and without precomputed files. Their calls then run in
 // worker processes; see [interleave/cmd/internal/nativeworker].
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// serve the web UI, use the command "simulate serve".
-//
 // A program built with the tag page contains the folder. Without it, the folder is built
 // from the embedded source with the installed Go toolchain, and npm supplies Pyodide.
 package site
@@ -47,11 +44,6 @@ import (
 
 //go:embed static
 var static embed.FS
-
-// First is the link to the comparison that the page opened with in version 0.5.0.
-//
-// Deprecated: An address without a link opens the current default.
-const First = "protocol=2pl,2pl-nowait,occ&distribution=zipfian&theta=0.9&replication=quorum&requests=1000"
 
 // A section is a folder of JavaScript and the Go package that it calls.
 type section struct {

@@ -69,14 +69,6 @@ func (p *Clients) SVG() string {
 	return c.SVG(picWidth, height, p.altText())
 }
 
-// Lines returns an SVG with only the clients' lines and no text, so that a page can scale it to any shape.
-// REQUIRES: there is exactly one run.
-func (p *Clients) Lines() string {
-	c := &draw.Canvas{}
-	axis := draw.Between(0, float64(p.To.Sub(p.From)), 5, 0, picWidth)
-	return c.SVG(picWidth, p.Runs[0].lines(c, p, axis, 0), p.altText())
-}
-
 // altText returns the alternative text of the timeline.
 func (p *Clients) altText() string {
 	var runs []string

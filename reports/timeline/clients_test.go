@@ -78,7 +78,7 @@ func TestBackoffIsDotted(t *testing.T) {
 	r.RequestEnded(&client.RequestRecord{Request: 4, Client: 2})
 
 	p := Clients{From: s.From, To: s.To, Runs: []Lines{{Clients: 3, Attempts: s.Attempts, backoffs: s.allBackoffs()}}}
-	if svg, want := p.Lines(), `dotted" d="M0 3L72 3M360 3L720 3M0 9L720 9"`; !strings.Contains(svg, want) {
+	if svg, want := p.SVG(), `dotted" d="M0 27L72 27M360 27L720 27M0 33L720 33"`; !strings.Contains(svg, want) {
 		t.Errorf("%s is missing in %s", want, svg)
 	}
 	if !strings.Contains(p.File(), ">backoff</text>") {

@@ -85,9 +85,9 @@ func Caveats(conclusions ...*rank.Conclusion) (critical, warnings []string) {
 func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	list.Add(s.NoteMessages()...)
 	w := runtext.Writer{Set: runset.New(results)}
-	list.AddText(w.Describe(WhyUnfinished)...)
+	list.AddText(w.Describe(whyUnfinished)...)
 	for i, own := range runtext.OwnSettingsAmong(results) {
-		if text := DescribeOwnSettings(results[i], own); text != "" {
+		if text := describeOwnSettings(results[i], own); text != "" {
 			list.AddBackground(text)
 		}
 	}
@@ -95,17 +95,17 @@ func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
 	return list
 }
 
-// WhyUnfinished explains a run that is too short for any request to finish. It returns "" for other runs, including those
+// whyUnfinished explains a run that is too short for any request to finish. It returns "" for other runs, including those
 // whose requests keep aborting, which have a caveat.
-func WhyUnfinished(r *result.Result) string {
+func whyUnfinished(r *result.Result) string {
 	if r.Verdict == result.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && len(r.NeverCommitted()) == 0 {
 		return "no request finished in the measurement window: the run is too short"
 	}
 	return ""
 }
 
-// DescribeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".
-func DescribeOwnSettings(r *result.Result, own runtext.OwnSettings) string {
+// describeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".
+func describeOwnSettings(r *result.Result, own runtext.OwnSettings) string {
 	if own.Others == nil {
 		return ""
 	}

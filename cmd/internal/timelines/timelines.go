@@ -1,5 +1,5 @@
 // Package timelines records the runs of a link for display as timelines, with one row for each client. The Watch view
-// of the web UI and the deprecated Page of package live both present what it records.
+// of the web UI presents what it records.
 package timelines
 
 import (

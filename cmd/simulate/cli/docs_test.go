@@ -24,9 +24,6 @@ func manualPages(t *testing.T) []string {
 	if err != nil || len(docs) == 0 {
 		t.Fatalf("no pages in docs: %v", err)
 	}
-	docs = slices.DeleteFunc(docs, func(page string) bool {
-		return slices.ContainsFunc(manual.Moves(), func(m manual.Move) bool { return m.From == page })
-	})
 	return append([]string{"README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"}, docs...)
 }
 
@@ -114,19 +111,7 @@ func TestManualLinks(t *testing.T) {
 	}
 }
 
-// The tests of cmd/site check that each destination exists.
-func TestPointersToMovedPages(t *testing.T) {
-	for _, move := range manual.Moves() {
-		if move.Pointer {
-			link, _ := filepath.Rel(filepath.Dir(move.From), move.To)
-			expectPage(t, move.From, "Earlier releases name this page. It has moved to ["+move.To+"]("+filepath.ToSlash(link)+").\n")
-		} else if _, err := os.Stat(filepath.Join(checkout, move.From)); err == nil {
-			t.Errorf("%s exists, but the web UI redirects it", move.From)
-		}
-	}
-}
-
-// Messages, comments and examples name pages of the manual, and not the pointers that remain for released messages.
+// Messages, comments and examples name pages of the manual.
 func TestSourceNamesPages(t *testing.T) {
 	pages, named := manualPages(t), 0
 	pageName := regexp.MustCompile(`docs/[\w/-]+\.md`)
@@ -135,7 +120,7 @@ func TestSourceNamesPages(t *testing.T) {
 			switch {
 			case err != nil:
 				return err
-			case entry.IsDir() || strings.HasSuffix(file, "_test.go") || strings.HasSuffix(file, ".gz") || file == "internal/manual/moves.go":
+			case entry.IsDir() || strings.HasSuffix(file, "_test.go") || strings.HasSuffix(file, ".gz"):
 				return nil
 			}
 			for _, page := range pageName.FindAllString(readPage(t, file), -1) {

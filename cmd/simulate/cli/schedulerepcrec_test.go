@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/cmd/live"
 	"interleave/sim"
 )
 
@@ -48,26 +47,13 @@ func TestRepCRecJSON(t *testing.T) {
 	}
 }
 
-func TestRepCRecInWebUI(t *testing.T) {
-	for _, text := range []string{twoWriters, twoWriters + " dump(x2)"} {
-		want, _, _ := command(sim.Run, "", "schedule", text, "--protocol", "ssi")
-		if got, err := live.StepThrough(text, "ssi"); err != nil || got.Report != want {
-			t.Errorf("%s: %v, %v, want\n%s", text, got, err, want)
-		}
-	}
-}
-
 func TestRepCRecReportStatesResetAndKeepsSiteNumbers(t *testing.T) {
 	const tests = "// Test 1\nbegin(T1) begin(T2) R(T1,x2) W(T2,x2,5)\n// Test 2\nbegin(T3)\n---\nbegin(T3)"
-	steps, err := live.StepThrough(tests+" dump()", "2pl")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if out := steps.Report; strings.Count(out, "was reset") != 2 || !strings.Contains(out, "reset before line 4") || strings.Contains(out, "site\n") {
+	out, _, _ := command(sim.Run, "", "schedule", tests+" dump()", "--protocol", "2pl")
+	if strings.Count(out, "was reset") != 2 || !strings.Contains(out, "reset before line 4") || strings.Contains(out, "site\n") {
 		t.Error(out)
 	}
-	// The command styles the words of a wait, which the web UI does not.
-	out, _, _ := command(sim.Run, "", "schedule", "begin(T1) begin(T2) W(T2,x1,5) R(T1,x1)", "--protocol", "2pl")
+	out, _, _ = command(sim.Run, "", "schedule", "begin(T1) begin(T2) W(T2,x1,5) R(T1,x1)", "--protocol", "2pl")
 	if !strings.Contains(out, "at\n") || strings.Contains(out, "site\n") {
 		t.Errorf("want a line break before the site:\n%s", out)
 	}

@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"compress/gzip"
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"net"
 	"net/http"
@@ -160,43 +158,8 @@ func (cmd *serveCommand) writeSite(ctx context.Context) error {
 		}
 		size += len(files[name])
 	}
-	if err := removeFormerModules(cmd.out); err != nil {
-		return badf("out: %w", err)
-	}
 	fmt.Fprintf(cmd.env.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", cmd.out, len(files), float64(size)/1e6)
 	return nil
-}
-
-// removeFormerModules removes the additional WebAssembly modules that releases up to 0.8.0 wrote to a site. The
-// directory can also have the user's files, so the name alone does not decide.
-func removeFormerModules(dir string) error {
-	for _, name := range []string{"core.bin", "schedule.bin"} {
-		path := filepath.Join(dir, name)
-		if !isFormerModule(path) {
-			continue
-		}
-		if err := os.Remove(path); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// isFormerModule reports whether a file begins as the packed modules of those releases do.
-func isFormerModule(path string) bool {
-	const signature = `[[{"context":0,"mask":0,`
-	file, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer file.Close()
-	content, err := gzip.NewReader(file)
-	if err != nil {
-		return false
-	}
-	start := make([]byte, len(signature))
-	_, err = io.ReadFull(content, start)
-	return err == nil && string(start) == signature
 }
 
 // serve serves the web UI until the command is interrupted, which is not an error.

@@ -1,13 +1,9 @@
 package cli
 
 import (
-	"bytes"
-	"compress/gzip"
 	"errors"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -45,39 +41,5 @@ func TestServeExplainsMissingExtensions(t *testing.T) {
 	}
 	if got := noWorkersNote(true, own) + noWorkersNote(false, nil); got != "" {
 		t.Errorf("nothing is missing, but the note is %q", got)
-	}
-}
-
-func TestServeRemovesOnlyItsFormerModules(t *testing.T) {
-	compress := func(text string) []byte {
-		var b bytes.Buffer
-		w := gzip.NewWriter(&b)
-		_, _ = w.Write([]byte(text))
-		_ = w.Close()
-		return b.Bytes()
-	}
-	module := compress(`[[{"context":0,"mask":0,"delta":false,"table":false,"size":8}]]`)
-	for i, c := range []struct {
-		name    string
-		content []byte
-		stays   bool
-	}{
-		{"core.bin", module, false},
-		{"schedule.bin", module, false},
-		{"simulator.bin", module, true},
-		{"core.bin", []byte("a core dump"), true},
-		{"schedule.bin", compress("the schedule of this term's lectures"), true},
-	} {
-		dir := t.TempDir()
-		path := filepath.Join(dir, c.name)
-		if err := os.WriteFile(path, c.content, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		if err := removeFormerModules(dir); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := os.Stat(path); (err == nil) != c.stays {
-			t.Errorf("case %d: %s exists: %t, want %t", i, c.name, err == nil, c.stays)
-		}
 	}
 }

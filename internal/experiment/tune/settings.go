@@ -3,14 +3,12 @@ package tune
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"interleave/internal/base/param"
-	"interleave/internal/base/registry"
 	"interleave/internal/engine/policies"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -86,13 +84,9 @@ func clientSettings(clients int) []setting {
 
 // paramSettings derives a setting from each parameter of a protocol.
 func paramSettings(p *txnproto.Protocol) []setting {
-	_, external := registry.Extended(registry.Protocol, p.Name)
 	var all []setting
 	varied := len(slices.DeleteFunc(slices.Clone(p.Params), variedOnRequest))
 	for _, d := range p.Params {
-		if external {
-			d = decodeHelp(d)
-		}
 		// The weights of a protocol's parameters add up to at most that of three client settings.
 		s := setting{name: d.Name, param: true, ordered: numeric(d), weight: min(1, 3/float64(varied)), onRequest: variedOnRequest(d)}
 		for _, v := range candidates(d) {
@@ -129,20 +123,6 @@ func policySettings(r *spec.Run) (all []setting) {
 		}
 	}
 	return all
-}
-
-var conditionInHelp = regexp.MustCompile(`^with ([\w-]+)=([\w-]+):`)
-
-// decodeHelp supports protocols that were written for releases up to 0.4, which lacked the fields
-// Requires and Deprecated and declared both at the start of Help. A typed value takes precedence.
-func decodeHelp(d txnproto.Param) txnproto.Param {
-	if m := conditionInHelp.FindStringSubmatch(d.Help); m != nil && d.Requires.Param == "" {
-		d.Requires = txnproto.ParamCondition{Param: m[1], Value: m[2]}
-	}
-	if strings.HasPrefix(d.Help, "deprecated") && d.Deprecated == "" {
-		d.Deprecated = d.Help
-	}
-	return d
 }
 
 // excluded reports whether a value is tried only if --vary lists it. Besides deprecated parameters,

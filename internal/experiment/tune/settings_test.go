@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 
@@ -24,28 +23,11 @@ func describeSettings(all []setting) []string {
 	return lines
 }
 
-func TestSearchSpaceDoesNotDependOnBuiltinHelp(t *testing.T) {
+func TestSearchSpaceOfBuiltinProtocols(t *testing.T) {
 	var all []string
 	for _, p := range txnproto.AllProtocols() {
-		if _, external := registry.Extended(registry.Protocol, p.Name); external {
-			continue
-		}
-		want := describeSettings(paramSettings(p))
-		all = append(all, want...)
-		for _, help := range []string{"reworded", "deprecated in name only", "with detect=probe: reworded"} {
-			reworded := *p
-			reworded.Params = slices.Clone(p.Params)
-			for i := range reworded.Params {
-				reworded.Params[i].Help = help
-			}
-			if got := describeSettings(paramSettings(&reworded)); !slices.Equal(got, want) {
-				t.Errorf("%s with the help %q:\ngot  %q\nwant %q", p.Name, help, got, want)
-			}
-		}
+		all = append(all, describeSettings(paramSettings(p))...)
 		for _, d := range p.Params {
-			if decoded := decodeHelp(txnproto.Param{Help: d.Help}); decoded.Requires.Param != "" || decoded.Deprecated != "" {
-				t.Errorf("%s.%s: help %q: want the field Requires or Deprecated instead", p.Name, d.Name, d.Help)
-			}
 			if c := d.Requires; c.Param != "" {
 				if _, err := txnproto.NewParams(p.Name, p.Params, map[string]string{c.Param: c.Value}); err != nil {
 					t.Errorf("%s requires %v: %v", d.Name, c, err)
@@ -60,27 +42,23 @@ func TestSearchSpaceDoesNotDependOnBuiltinHelp(t *testing.T) {
 	}
 }
 
-func TestExternalProtocolMayDeclareInHelp(t *testing.T) {
-	flag := func(name, help string, requires txnproto.ParamCondition) txnproto.Param {
-		return txnproto.Param{Name: name, Kind: txnproto.ParamBool, Default: "false", Help: help, Requires: requires}
+func TestSearchSpaceFollowsTheDeclarations(t *testing.T) {
+	flag := func(name string, requires txnproto.ParamCondition) txnproto.Param {
+		return txnproto.Param{Name: name, Kind: txnproto.ParamBool, Default: "false", Requires: requires}
 	}
 	p := *txnproto.MustProtocol("external")
 	p.Params = []txnproto.Param{
 		{Name: "lock-mode", Kind: txnproto.ParamChoice, Default: "a", Choices: []string{"a", "b-c"}},
 		{Name: "batch", Kind: txnproto.ParamInt, Default: "1", Min: 0, Max: 8},
-		flag("decoded", "with lock-mode=b-c: help", txnproto.ParamCondition{}),
-		flag("typed", "with lock-mode=b-c: help", txnproto.ParamCondition{Param: "lock-mode", Value: "a"}),
-		flag("above", "help", txnproto.ParamCondition{Param: "batch", Value: "6", Above: true}),
-		flag("prose", "faster with lock-mode=a: not deprecated", txnproto.ParamCondition{}),
-		flag("old", "deprecated: use typed", txnproto.ParamCondition{}),
+		flag("typed", txnproto.ParamCondition{Param: "lock-mode", Value: "a"}),
+		flag("above", txnproto.ParamCondition{Param: "batch", Value: "6", Above: true}),
+		{Name: "old", Kind: txnproto.ParamBool, Default: "false", Deprecated: "use typed"},
 	}
 	want := []string{
 		"lock-mode [a b-c]",
 		"batch [0 1 2 3 4 5 6 7 8]",
-		"decoded [false true] if lock-mode [b-c]",
 		"typed [false true] if lock-mode [a]",
 		"above [false true] if batch [7 8]",
-		"prose [false true]",
 		"old []",
 	}
 	if got := describeSettings(paramSettings(&p)); !slices.Equal(got, want) {
