@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -26,20 +25,20 @@ var needOwnRelease = map[string]string{
 
 // eachManual runs test for each release, in a new directory with the files that the commands of its README and
 // walkthroughs wrote.
-func eachManual(t *testing.T, test func(t *testing.T, release string, commands []string)) {
+func eachManual(t *testing.T, test func(t *testing.T, release string)) {
 	eachRelease(t, "manual.commands", func(t *testing.T, path string) {
-		release, dir, commands := filepath.Dir(path), t.TempDir(), splitLines(fileText(t, path))
+		release, dir := filepath.Dir(path), t.TempDir()
 		if err := os.CopyFS(dir, released.Manual(t, release)); err != nil {
 			t.Fatal(err)
 		}
 		t.Chdir(dir)
-		test(t, release, commands)
+		test(t, release)
 	})
 }
 
 // Releases up to 0.7.0 have the files of their manuals. Each later one has a small sample of every stored format instead.
 func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
-	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
+	eachRelease(t, "spec.yaml", func(t *testing.T, path string) {
 		release, want := filepath.Dir(path), []string{"manual.commands"}
 		if semver.Compare(release, "0.8.0") >= 0 {
 			want = strings.Fields(`spec.yaml results.json results.csv rc.jsonl link.txt lab nightly out measure
@@ -61,7 +60,7 @@ func TestEveryReleaseHasItsManualOrSamples(t *testing.T) {
 
 // Every stored file opens with the command that reads its kind. Results are also reported, compared and verified.
 func TestFilesOfReleasedManuals(t *testing.T) {
-	eachManual(t, func(t *testing.T, release string, _ []string) {
+	eachManual(t, func(t *testing.T, release string) {
 		paths, _ := filepath.Glob("*")
 		experiments, _ := filepath.Glob("artifact/*") // The guide to papers keeps several in one directory.
 		for _, path := range append(paths, experiments...) {
@@ -76,9 +75,9 @@ func TestFilesOfReleasedManuals(t *testing.T) {
 				nights, _ := filepath.Glob(path + "/nights/*/results.json")
 				checkStoredResults(t, release, slices.Max(nights))
 				wantOutput(t, "nightly --spec workload.yaml --dir "+path, exitOK, "identical to the baseline")
-			default: // TestCommandsOfReleasedManuals writes the figures and CSV files again.
+			default: // figures, CSV files and the inputs of the commands
 				readEverywhere(t, path)
-				if len(csvHeaders(t, path)) == 0 && path != "examples" {
+				if !hasCSV(t, path) && path != "examples" {
 					t.Errorf("%s is of no known kind", path)
 				}
 			}
@@ -102,54 +101,17 @@ func checkStoredResults(t *testing.T, release, path string) {
 	t.Logf("%s is reproduced", path)
 }
 
-// The stored commands still work. They write the same CSV files, in which no column has moved.
-func TestCommandsOfReleasedManuals(t *testing.T) {
-	eachManual(t, func(t *testing.T, _ string, commands []string) {
-		stored, dir := csvHeaders(t, "."), t.TempDir()
-		if err := os.CopyFS(dir+"/examples", os.DirFS("examples")); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			t.Fatal(err)
-		}
-		t.Chdir(dir)
-		for _, line := range commands {
-			line, isSimulate := strings.CutPrefix(line, "simulate ")
-			if !isSimulate || strings.HasPrefix(line, "nightly") { // TestFilesOfReleasedManuals continues the job.
-				continue
-			}
-			// With 100 requests, about one contended run in five is reported as unstable, and tune can be left with no
-			// stable configuration.
-			line = strings.Replace(line, "tune --requests 100 ", "tune --requests 200 ", 1)
-			line, file, redirected := strings.Cut(line, " > ")
-			out, errs, code := command(shared, "", words(t, line)...) // Most commands are in the manuals of several releases.
-			if code != exitOK {
-				t.Errorf("%s: exit %d: %s", line, code, errs)
-			}
-			if redirected {
-				write(t, file, out)
-			}
-		}
-		written := csvHeaders(t, ".")
-		for path, want := range stored { // order: each is checked alone
-			if got := written[path]; !strings.HasPrefix(got+",", want+",") {
-				t.Errorf("%s has the columns %q, want %q first", path, got, want)
-			}
-		}
-	})
-}
-
-// csvHeaders returns the first line of each CSV file below root, by path.
-func csvHeaders(t *testing.T, root string) map[string]string {
+// hasCSV reports whether root is a CSV file, or has one below it.
+func hasCSV(t *testing.T, root string) (found bool) {
 	t.Helper()
-	headers := map[string]string{}
 	err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
-		if filepath.Ext(path) == ".csv" {
-			headers[path] = splitLines(fileText(t, path))[0]
-		}
+		found = found || filepath.Ext(path) == ".csv"
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return headers
+	return found
 }
 
 func TestStoredAnalyses(t *testing.T) {

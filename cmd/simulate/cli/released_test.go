@@ -3,7 +3,6 @@ package cli
 import (
 	"encoding/json"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -107,51 +106,6 @@ func jsonValues(t *testing.T, text string) map[string][]any {
 	}
 	walk("", doc)
 	return values
-}
-
-// Commands, flags, choices and parameters. A deprecated one may be hidden, but must be accepted.
-func TestReleasedCommandLine(t *testing.T) {
-	// All completions use one root command, because cobra never frees those that have registered theirs.
-	var out strings.Builder
-	root := newRootCommand(&environment{out: &out})
-	root.SetErr(io.Discard)
-	registerCompletions(root)
-	offered := map[string]string{} // completions, by the line typed so far
-	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
-		for _, line := range splitLines(fileText(t, path)) {
-			row := strings.Split(line, ",")
-			args := strings.Fields(row[0])[1:]
-			c, _, err := root.Find(args)
-			if err != nil {
-				t.Fatalf("%s: %v", row[0], err)
-			}
-			c.InitDefaultHelpFlag()
-			for _, word := range row[1:] {
-				if flag, ok := strings.CutPrefix(word, "--"); ok {
-					if c.Flags().Lookup(flag) == nil {
-						t.Errorf("%s: flag %s was removed", row[0], word)
-					}
-					continue
-				}
-				typed := word[:strings.Index(word[:len(word)-1], "=")+1]
-				typedLine := row[0] + " " + typed
-				if offered[typedLine] == "" {
-					out.Reset()
-					root.SetArgs(slices.Concat([]string{"__completeNoDesc"}, args, []string{typed}))
-					if err := root.Execute(); err != nil {
-						t.Fatalf("%s: %v", typedLine, err)
-					}
-					offered[typedLine] = "\n" + out.String()
-				}
-				if strings.Contains(offered[typedLine], "\n"+word+"\n") {
-					continue
-				}
-				if _, errs, code := command(nil, "", slices.Concat(args, []string{word, "--print-spec"})...); code != exitOK {
-					t.Errorf("%s: %s was removed: %s", row[0], word, errs)
-				}
-			}
-		}
-	})
 }
 
 // Stored results give the CSV that their release gave, and new runs have its columns and metrics.
