@@ -61,7 +61,7 @@ func system(name string) benchmark {
 var benchmarks = []benchmark{
 	{name: "default", repeated: true},
 	{name: "skew-sweep", flags: "--distribution zipfian --theta 0..1.2:0.3 --seed 1..5", long: true, repeated: true},
-	{name: "regions-sweep", flags: "--protocol spanner,percolator,cockroach,foundationdb --network five-regions --machines 5 " +
+	{name: "regions-sweep", flags: "--protocol spanner,percolator,cockroach,foundationdb --network five-regions --nodes 5 " +
 		"--distribution zipfian --theta 0..0.9:0.3 --seed 1..3", long: true, repeated: true},
 	{name: "load-sweep", flags: "--protocol 2pl,to,occ --distribution uniform --clients 24,100,400,1600", long: true, repeated: true},
 	{name: "default-peaks", flags: "--clients peak", long: true, repeated: true},

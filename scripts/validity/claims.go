@@ -9,12 +9,12 @@ type section struct {
 // Settings that several rows share.
 const (
 	// One read is one job at a processor. The formulas have no CPU time for messages.
-	station = "--protocol 2pl --replication none --shards 1 --machines 1 --distribution uniform --keys 1000000" +
+	station = "--protocol 2pl --replication none --shards 1 --nodes 1 --distribution uniform --keys 1000000" +
 		" --ops 1 --read 1 --cpu-message 0s --warmup 5m --max-virtual-time 100h"
 	poisson = station + " --requests 60000 --clients 10000"
 
 	// Nothing takes long but the operations themselves.
-	memory = " --replication none --shards 1 --machines 1 --fsync 0s"
+	memory = " --replication none --shards 1 --nodes 1 --fsync 0s"
 
 	quorum    = " --replication quorum --requests 1000"
 	equalLogs = " --log-writes async" // gives the rivals of calvin its log
@@ -24,7 +24,7 @@ const (
 	bank      = "--protocol 2pl --workload bank --keys 20 --distribution uniform --workload-param order=by-key" + quorum
 
 	// The number of processors decides.
-	resources = "--protocol 2pl,2pl-nowait,occ --replication none --shards 1 --machines 1 --clients 200 --warmup 100ms --distribution uniform" +
+	resources = "--protocol 2pl,2pl-nowait,occ --replication none --shards 1 --nodes 1 --clients 200 --warmup 100ms --distribution uniform" +
 		" --keys 1000 --ops 8 --read 0.75 --rmw 0.25 --cpu-op exp:1ms --retry adaptive --backoff-max 10s --requests 500"
 )
 

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/base/names"
 	"interleave/reports"
 )
 
@@ -96,7 +95,7 @@ func (l commandLine) with(flags ...flagArg) commandLine {
 
 // without returns the line without the named flags.
 func (l commandLine) without(flags ...string) commandLine {
-	l.flags = slices.DeleteFunc(slices.Clone(l.flags), func(f flagArg) bool { return slices.Contains(flags, names.Shown(f.name)) })
+	l.flags = slices.DeleteFunc(slices.Clone(l.flags), func(f flagArg) bool { return slices.Contains(flags, f.name) })
 	return l
 }
 

@@ -58,16 +58,16 @@ func TestRenamedSettingsHaveOneName(t *testing.T) {
 	for _, args := range [][]string{
 		{"run", "--help"},
 		{"man"},
-		{"run", "--machines", "0"},
-		{"run", "--machines", "2"},
-		{"run", "--machines", "4,4"},
-		{"run", "--machines", "4", "--print-spec"},
+		{"run", "--nodes", "0"},
+		{"run", "--nodes", "2"},
+		{"run", "--nodes", "4,4"},
+		{"run", "--nodes", "4", "--print-spec"},
 		{"run", "--spec", "distributed-servers", "--print-spec"},
-		{"run", "--holds", "select true"},
-		{"run", "--cures"},
-		{"run", "--cures", "--follow", "worst"},
-		append([]string{"--machines", "3,20"}, short[1:]...),
-		append([]string{"--machines", "3,20", "--details"}, short[1:]...),
+		{"run", "--invariant", "select true"},
+		{"run", "--fixes"},
+		{"run", "--fixes", "--follow", "worst"},
+		append([]string{"--nodes", "3,20"}, short[1:]...),
+		append([]string{"--nodes", "3,20", "--details"}, short[1:]...),
 	} {
 		out, errs, _ := command(sim.Run, "", args...)
 		text, current := out+errs, false
@@ -83,7 +83,7 @@ func TestRenamedSettingsHaveOneName(t *testing.T) {
 			t.Errorf("%v prints no current name:\n%s", args, text)
 		}
 	}
-	out, _, _ := command(sim.Run, "", append(short, "--machines", "4", "--format", "json")...)
+	out, _, _ := command(sim.Run, "", append(short, "--nodes", "4", "--format", "json")...)
 	if !strings.Contains(out, `"machines": 4`) || !strings.Contains(out, "--nodes 4") {
 		t.Errorf("JSON must keep the field machines, and print the flag --nodes:\n%s", out)
 	}

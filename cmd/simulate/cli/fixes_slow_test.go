@@ -26,7 +26,7 @@ select id from jobs where runs = 0 order by id limit 1 \gset
 \sleep 2 ms
 update jobs set runs = runs + 1 where id = :id;
 commit;`
-		once = " --holds 'select max(runs) = 1 from jobs'"
+		once = " --invariant 'select max(runs) = 1 from jobs'"
 	)
 	for _, c := range []struct {
 		name, script, flags string
@@ -66,7 +66,7 @@ commit;`, want: []string{"anomalies write skew"}},
 				t.Fatal(err)
 			}
 		}
-		out, errs, code := command(sim.Run, "", words(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 3 --requests 24 --warmup 0s --cures"+c.flags)...)
+		out, errs, code := command(sim.Run, "", words(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 3 --requests 24 --warmup 0s --fixes"+c.flags)...)
 		shown := func(text string) bool { return strings.Contains(oneLine(out), text) }
 		if code != c.code || slices.ContainsFunc(c.not, shown) || slices.ContainsFunc(c.want, func(text string) bool { return !shown(text) }) {
 			t.Errorf("%s: exit %d, want %d and %q without %q:\n%s%s", c.name, code, c.code, c.want, c.not, out, errs)
@@ -93,6 +93,6 @@ insert into polls values (1, 0);`
 				t.Fatal(err)
 			}
 		}
-		wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 3 --requests 60 --warmup 0s --cures", exitOK, want)
+		wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 3 --requests 60 --warmup 0s --fixes", exitOK, want)
 	}
 }

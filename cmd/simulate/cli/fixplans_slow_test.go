@@ -66,7 +66,7 @@ commit;`,
 				t.Fatal(err)
 			}
 		}
-		out, stderr, _ := command(sim.Run, "", strings.Fields("run --sql t.sql --schema s.sql --protocol postgres --clients 8 --requests 500 --cures")...)
+		out, stderr, _ := command(sim.Run, "", strings.Fields("run --sql t.sql --schema s.sql --protocol postgres --clients 8 --requests 500 --fixes")...)
 		for _, want := range c.want {
 			if !strings.Contains(out, want) {
 				t.Errorf("want %q in:\n%s%s", want, out, stderr)

@@ -55,7 +55,7 @@ func TestInnoDBResultsNameTheirServer(t *testing.T) {
 		"schedule r1(x)":                                                     {"innodb models " + mariadb},
 		"run --param server=mysql" + short:                                   {"innodb models MySQL 9.6; MariaDB: --param server=mariadb"},
 		"run --sql script.sql --schema schema.sql --format json" + short:     {selected, `"promised": "read-committed"`},
-		"run --sql script.sql --schema schema.sql --cures" + short:           {"lost update", "innodb models " + selected},
+		"run --sql script.sql --schema schema.sql --fixes" + short:           {"lost update", "innodb models " + selected},
 	} {
 		out, errs, _ := command(sim.Run, "", strings.Fields(line)...)
 		for _, text := range want {
@@ -77,7 +77,7 @@ func TestFixesKeepTheSelectedServer(t *testing.T) {
 		}
 	}
 	t.Chdir(dir)
-	line := "run --protocol innodb --sql script.sql --schema schema.sql --cures --requests 10 --clients 2 --replication quorum --format json"
+	line := "run --protocol innodb --sql script.sql --schema schema.sql --fixes --requests 10 --clients 2 --replication quorum --format json"
 	if out, errs, _ := command(sim.Run, "", strings.Fields(line)...); !strings.Contains(out, "innodb.server=mysql8") || strings.Contains(out, "models MariaDB") {
 		t.Errorf("want MySQL 8.4 for the fixes too:\n%s%s", out, errs)
 	}

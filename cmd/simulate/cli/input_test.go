@@ -42,7 +42,7 @@ func TestTypedCommands(t *testing.T) {
 		{"tune --link command=tune&budget=7&protocol=occ", "", "budget: 7 is too small", 2},
 		{"tune --link command=tune&budget=40&protocol=occ --budget 8", "", "budget: 8 is too small", 2},
 		{"--workload cmsc624 --workload-param txn-time=5", "", "want a duration from 1µs to 1m, or mixed", 2},
-		{"--print-link --cures", "", "cannot be used with --fixes", 2},
+		{"--print-link --fixes", "", "cannot be used with --fixes", 2},
 		{"--print-link --follow worst", "", "cannot be used with --follow", 2},
 		{"--link protocol=2pl&replication=none&requests=1&version=9%0Asolved&digest=00", "", `version "9\nsolved"`, 0},
 		{"--link rate=1,000 --print-spec", "", "1,000 is read as 2 values", 0},

@@ -397,7 +397,8 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		default:
 			values = two[f.Kind]
 		}
-		args := []string{"--jobs", "1", "--format", "csv", "--" + f.Name + "=" + values[0], "--" + f.Name + "=" + values[1]}
+		prefix := "--" + names.Shown(f.Name) + "="
+		args := []string{"--jobs", "1", "--format", "csv", prefix + values[0], prefix + values[1]}
 		args = append(args, strings.Fields(beside[f.Name])...)
 		if f.Name != "protocol" && !slices.Contains(args, "--protocol") {
 			args = append(args, "--protocol", "to")

@@ -143,7 +143,7 @@ func TestReportNamesFixes(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.sql", "create table counter (id int primary key, n int); insert into counter values (1, 0);")
 	write(t, "t.sql", "begin;\nselect n from counter where id = 1 \\gset\nupdate counter set n = :n + 1 where id = 1;\ncommit;\n")
-	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --cures --out stored --format csv", exitOK, "postgres")
+	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --fixes --out stored --format csv", exitOK, "postgres")
 	out, errs, _ := command(panics, "", "report", "stored")
 	if !strings.Contains(out, "postgres + atomic UPDATE") || strings.Contains(out, "create table") || strings.Contains(out, "SQL version") {
 		t.Errorf("want the names of the fixes, got %s%s", errs, out)

@@ -2,9 +2,6 @@ package cli
 
 import (
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
-	"interleave/internal/base/names"
 )
 
 // subcommand registers a command under a heading of the help.
@@ -82,9 +79,6 @@ func newRootCommand(env *environment) *cobra.Command {
 	root.Flags().Bool("version", false, "print the version") // Cobra's own flag would also take -v.
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.SetFlagErrorFunc(flagError)
-	root.SetGlobalNormalizationFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
-		return pflag.NormalizedName(names.Shown(name))
-	})
 	return root
 }
 

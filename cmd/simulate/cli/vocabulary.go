@@ -78,7 +78,7 @@ func meaningsOf(word string, approximate bool) (all []meaning) {
 		all = append(all, asMetric(meant[0]))
 	}
 	if name, value, ok := strings.Cut(word, "="); ok && isSettingName(name) {
-		all = append(all, asFlag("a setting", name, value))
+		all = append(all, asFlag("a setting", names.Shown(name), value))
 	}
 	if all == nil && isSchedule(word) {
 		all = append(all, meaning{what: "a schedule", command: "schedule", word: word})

@@ -1,6 +1,6 @@
 package names
 
-// Alias pairs the two names of a renamed flag or setting. Input may use either.
+// Alias pairs the two names of a renamed flag or setting. Specs and links may use either, and flags only the current one.
 type Alias struct {
 	Name  string // the original name, which stays in JSON fields, CSV columns and the identities of runs
 	Alias string // the current name, which help, messages, printed commands and the manual use

@@ -50,7 +50,7 @@ func TestCommandsRepeatTheRuns(t *testing.T) {
 	for _, flags := range []string{
 		twoProtocols,
 		twoProtocols + " --requests 300 --write-path immediate,buffered --param 2pl.detect=immediate,probe",
-		"--protocol spanner,calvin,foundationdb,2pl --network five-regions --machines 5 --theta 0.6",
+		"--protocol spanner,calvin,foundationdb,2pl --network five-regions --nodes 5 --theta 0.6",
 		"--protocol postgres,innodb --sql tpcb-like --clients 4",
 		"--protocol 2pl,si --workload tpcc --page-io 1ms --run-length single",
 	} {
