@@ -5,6 +5,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -27,13 +28,7 @@ func hasExperiments(page, text string) bool {
 
 // runPages runs either the pages with experiments or the others.
 func runPages(t *testing.T, experiments bool) {
-	exe, err := os.Executable()
-	bin := t.TempDir()
-	if err := errors.Join(err, os.Symlink(exe, filepath.Join(bin, "simulate"))); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-	t.Setenv("COLUMNS", "80")
+	installSimulate(t)
 	gallery := copyGallery(t)
 	total := 0
 	for _, page := range manualPages(t) {
@@ -54,6 +49,17 @@ func runPages(t *testing.T, experiments bool) {
 	if total < 30 {
 		t.Errorf("found only %d console blocks", total)
 	}
+}
+
+// installSimulate makes the test binary the command simulate of the shell.
+func installSimulate(t *testing.T) {
+	exe, err := os.Executable()
+	bin := t.TempDir()
+	if err := errors.Join(err, os.Symlink(exe, filepath.Join(bin, "simulate"))); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	t.Setenv("COLUMNS", "80")
 }
 
 var galleryPages = []string{"docs/guides/experiments.md", "docs/guides/paper.md"}
@@ -96,19 +102,28 @@ func copyGallery(t *testing.T) map[string]consoleExample {
 	return blocks
 }
 
-func runPage(t *testing.T, page, text string, examples []consoleExample) {
+// newWorkspace returns a directory for the commands of a page, with the examples of the tree that has the page.
+func newWorkspace(t *testing.T, tree fs.FS) string {
 	dir := t.TempDir()
-	if err := errors.Join(os.CopyFS(dir+"/examples", os.DirFS(checkout+"/examples")), os.MkdirAll(dir+"/docs/images", 0o700)); err != nil {
+	examples, err := fs.Sub(tree, "examples")
+	if err := errors.Join(err, os.CopyFS(dir+"/examples", examples), os.MkdirAll(dir+"/docs/images", 0o700)); err != nil {
 		t.Fatal(err)
 	}
+	return dir
+}
+
+func runPage(t *testing.T, page, text string, examples []consoleExample) {
+	dir := newWorkspace(t, os.DirFS(checkout))
 	var updated strings.Builder
 	copied := 0
 	for _, e := range examples {
-		engine := "brief"
-		if e.checked() || slices.ContainsFunc(examples, func(o consoleExample) bool { return o.checked() && (e.feeds(o) || o.feeds(e)) }) {
-			engine = "shared"
+		engine, printed := e.engine(examples, consoleExample.checked), ""
+		for _, line := range e.lines(t) {
+			var err error
+			if printed, err = runLine(t, dir, engine, line); err != nil {
+				t.Error(err)
+			}
 		}
-		printed := e.run(t, dir, engine)
 		if e.to > 0 {
 			updated.WriteString(text[copied:e.from] + refreshExcerpt(t, text[e.from:e.to], printed))
 			copied = e.to
@@ -157,7 +172,19 @@ var (
 
 // checked reports whether the page depends on the results, so that runs cannot be shortened.
 func (e consoleExample) checked() bool {
-	return e.to > 0 || exitComment.MatchString(e.commands) || strings.Contains(e.commands, " docs/")
+	return e.to > 0 || e.fails() || strings.Contains(e.commands, " docs/")
+}
+
+// fails reports whether the page states an exit code.
+func (e consoleExample) fails() bool { return exitComment.MatchString(e.commands) }
+
+// engine returns the engine that shortens the runs, unless e or a block that shares a file with it needs whole ones.
+func (e consoleExample) engine(page []consoleExample, needsWholeRuns func(consoleExample) bool) string {
+	sharesFile := func(o consoleExample) bool { return needsWholeRuns(o) && (e.feeds(o) || o.feeds(e)) }
+	if needsWholeRuns(e) || slices.ContainsFunc(page, sharesFile) {
+		return "shared"
+	}
+	return "brief"
 }
 
 // feeds reports whether e writes a file that other names.
@@ -167,28 +194,31 @@ func (e consoleExample) feeds(other consoleExample) bool {
 	})
 }
 
-// run returns the output of the last command.
-func (e consoleExample) run(t *testing.T, dir, engine string) string {
+// lines returns the commands without their prompts.
+func (e consoleExample) lines(t *testing.T) []string {
 	t.Helper()
 	commands := shellPrompt.Split(e.commands, -1)
 	if commands[0] != "" {
 		t.Fatalf("console block without a $ prompt:\n%s", e.commands)
 	}
-	var out []byte
-	for _, line := range commands[1:] {
-		want := 0
-		if m := exitComment.FindStringSubmatch(line); m != nil {
-			want, _ = strconv.Atoi(m[1])
-		}
-		cmd := exec.Command("bash", "-o", "pipefail", "-c", strings.Replace(line, "go run ./cmd/simulate", "simulate", 1))
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), engineVariable+"="+engine)
-		var err error
-		if out, err = cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != want {
-			t.Errorf("$ %s%v, want exit status %d\n%s", line, err, want, out)
-		}
-		t.Logf("%.0f CPU s: %s", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), line)
+	return commands[1:]
+}
+
+// runLine returns the output of a command, and an error if its exit code is not the one that the page states.
+func runLine(t *testing.T, dir, engine, line string) (string, error) {
+	t.Helper()
+	want := 0
+	if m := exitComment.FindStringSubmatch(line); m != nil {
+		want, _ = strconv.Atoi(m[1])
 	}
-	return string(out)
+	cmd := exec.Command("bash", "-o", "pipefail", "-c", strings.Replace(line, "go run ./cmd/simulate", "simulate", 1))
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), engineVariable+"="+engine)
+	out, err := cmd.CombinedOutput()
+	t.Logf("%.0f CPU s: %s", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), line)
+	if cmd.ProcessState.ExitCode() != want {
+		return string(out), fmt.Errorf("$ %s%v, want exit status %d\n%s", line, err, want, out)
+	}
+	return string(out), nil
 }
 
 // refreshExcerpt replaces each outdated paragraph of shown with the printed lines from its first

@@ -4,6 +4,7 @@ package cli
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +18,22 @@ import (
 
 // externalModule is a copy of the example module outside the checkout.
 type externalModule struct{ dir string }
+
+// copyExampleModule copies the example module of a tree, and makes it import the checkout.
+func copyExampleModule(t *testing.T, tree fs.FS) externalModule {
+	testcache.DependOnSource(t, checkout)
+	m := externalModule{t.TempDir()}
+	root, errRoot := filepath.Abs(checkout)
+	files, errFiles := fs.Sub(tree, exampleModule)
+	if err := errors.Join(errRoot, errFiles, os.CopyFS(m.dir, files)); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("CHECKOUT", root)
+	m.sh(t, `go mod edit -replace "interleave=$CHECKOUT"`, 0)
+	return m
+}
+
+const buildAndTest = "go build -ldflags=-s && go vet ./... && go test -ldflags=-s ./..."
 
 // sh runs a command line in the module, and checks its exit code and that it prints each of want.
 func (m externalModule) sh(t *testing.T, line string, code int, want ...string) string {
@@ -47,14 +64,8 @@ const shortRuns = " --requests 200 --warmup 0s --extend none --replication quoru
 
 // TestExampleModule follows docs/guides/extend.md.
 func TestExampleModule(t *testing.T) {
-	testcache.DependOnSource(t, checkout)
-	m := externalModule{t.TempDir()}
-	root, err := filepath.Abs(checkout)
-	if err := errors.Join(err, os.CopyFS(m.dir, os.DirFS(filepath.Join(root, exampleModule)))); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("CHECKOUT", root)
-	m.sh(t, `go mod edit -replace "interleave=$CHECKOUT" && go build -ldflags=-s && go vet ./... && go test -ldflags=-s ./...`, 0)
+	m := copyExampleModule(t, os.DirFS(checkout))
+	m.sh(t, buildAndTest, 0)
 	t.Run("commands", m.useCommands)
 	t.Run("policy", m.usePolicy)
 	t.Run("web UI", m.watchProtocol)
@@ -153,7 +164,7 @@ func (m externalModule) replaceBuiltins(t *testing.T) {
 	m.sh(t, "./research list protocol calvin", 0, "simulate: note: "+note, "predicate locks")
 	m.sh(t, "./research run --protocol calvin --commit parallel --workload bank --workload-param fraction=0.1 --format json"+shortRuns, 0,
 		`"`+note+`"`, `"workload bank from example.org/research/early replaces`, `"commit parallel from example.org/research/early replaces`)
-	m.sh(t, `./research run --protocol postgres,innodb,sqlite --sql "$CHECKOUT/examples/transfer.sql" --schema "$CHECKOUT/examples/bank.sql" --cures --requests 50 --warmup 0s`, 0)
+	m.sh(t, `./research run --protocol postgres,innodb,sqlite --sql "$CHECKOUT/examples/transfer.sql" --schema "$CHECKOUT/examples/bank.sql" --fixes --requests 50 --warmup 0s`, 0)
 	m.sh(t, "./research list experiments", 0, "unavailable in this program")
 	m.sh(t, "./research serve --out site", exitBadInput, "commit parallel is replaced")
 }
