@@ -14,7 +14,7 @@ func TestFormerKeysOpen(t *testing.T) {
 		{"run --print-spec --spec -", "Nodes: 5", "\nnodes: 5 "},
 		{"run --print-spec --spec -", "machines: 5", "\nnodes: 5 "},
 		{"run --print-spec --link protocol=2pl&machines=5", "", "\nnodes: 5 "},
-		{sql + " --spec -", "holds: select true", "\ninvariant: select true "},
+		{sql + " --spec -", "holds: select true", "\ninvariant: \"select true\" "},
 		{"run --spec -", "nodes: 4\nmachines: 5", "nodes is given twice"},
 	} {
 		if out, errs, _ := command(brief, c.spec, strings.Fields(c.line)...); !strings.Contains(out+errs, c.want) {

@@ -31,7 +31,7 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 		"truncated":                            `{"runs":[{"spec"`,
 		"throughput: -1 is not":                `{"runs":[{"digest":"a","spec":{"seed":1},"throughput":-1}]}`,
 		"confidence.batches: 1 is":             `{"runs":[{"digest":"a","spec":{"seed":1},"confidence":{"batches":1}}]}`,
-		"line 1 is not valid UTF-8":            "\x1f\x8b",
+		"line 1 is not valid UTF-8":            "{\"runs\":[{\"command\":\"5\xb5s\"}]}",
 		"more values than the limit of 500000": `{"runs":[{"classes":[` + strings.Repeat("0,", 500_000) + "0]}]}",
 	} {
 		write(t, "r.json", text)
