@@ -24,7 +24,7 @@ type knownBreak struct {
 	changelog string // a part of its upgrade step in CHANGELOG.md
 }
 
-var knownBreaks = []knownBreak{}
+var knownBreaks []knownBreak
 
 var allPages = flag.Bool("all-pages", false, "in TestPublishedRelease, also run the pages that have not changed")
 
@@ -50,8 +50,8 @@ func TestPublishedRelease(t *testing.T) {
 		examples := consoleExamples(textIn(t, published, page))
 		blocks += len(examples)
 		breaks := slices.DeleteFunc(slices.Clone(knownBreaks), func(b knownBreak) bool { return b.page != page })
-		// The tests of the current manual run the other pages.
-		if *allPages || len(breaks) > 0 || !isCurrent(page, examples, changedInputs) {
+		isCovered := !*allPages && isCurrent(page, examples, changedInputs) // by the tests of the current manual
+		if len(breaks) > 0 || len(examples) > 0 && !isCovered {
 			t.Run(page, func(t *testing.T) { runPublishedPage(t, newWorkspace(t, published), examples, breaks) })
 		}
 	}
@@ -71,8 +71,12 @@ func TestPublishedRelease(t *testing.T) {
 func runPublishedPage(t *testing.T, dir string, examples []consoleExample, breaks []knownBreak) {
 	unused := slices.Clone(breaks)
 	for _, e := range examples {
+		engine := e.engine(examples, consoleExample.fails)
 		for _, line := range e.lines(t) {
-			_, err := runLine(t, dir, e.engine(examples, consoleExample.fails), line)
+			_, err := runLine(t, dir, engine, line)
+			if err != nil && engine != "shared" { // A search may find no answer in shortened runs.
+				_, err = runLine(t, dir, "shared", line)
+			}
 			if err == nil {
 				continue
 			}
