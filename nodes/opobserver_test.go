@@ -8,6 +8,7 @@ import (
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	_ "interleave/txnproto/protocols"
 	"interleave/workloads"
@@ -94,7 +95,7 @@ func TestOpObserver(t *testing.T) {
 		"cluster": func(p *txnproto.Protocol) { runContended(t, p) },
 		"controltest": func(p *txnproto.Protocol) {
 			config := controltest.Config{Protocol: p, Shards: 2, Keys: 20, Present: []txnproto.Key{0, 2, 3, 5, 8, 13}}
-			if _, err := controltest.RunWorld(controltest.WorldConfig{Config: config, Clients: 2, Requests: 30, Ops: 4}); err != nil {
+			if _, err := conformance.RunLoad(conformance.Load{Config: config, Clients: 2, Requests: 30, Ops: 4}); err != nil {
 				t.Fatal(err)
 			}
 		},

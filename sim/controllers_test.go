@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/userbug"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -165,7 +166,7 @@ func TestKillAgreesWithTheOutcome(t *testing.T) {
 		}
 		runInMemory(t, "protocol=none distribution=uniform clients=1 ops=1 update=1 requests=3")
 		check("simulator")
-		if _, err := controltest.RunWorld(controltest.WorldConfig{
+		if _, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{Protocol: p, Shards: 1, Keys: 1}, Clients: 1, Requests: 1, MaxAttempts: 3,
 			Programs: func(_, _ int) []txnproto.Op { return []txnproto.Op{{Kind: txnproto.Write}} },
 		}); err != nil {

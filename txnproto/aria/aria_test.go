@@ -10,8 +10,8 @@ import (
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
-	"interleave/txnproto/history"
 )
 
 // TestCommitRule takes its expected outcomes from the conditions of commit_transactions
@@ -93,15 +93,12 @@ func TestRandomRuns(t *testing.T) {
 	for _, params := range []map[string]string{
 		{"reordering": "false", "batch-size": "3"}, {"fallback": "true"}, {"fallback": "true", "timeout": "2ms"},
 	} {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
-			Config:  controltest.Config{Protocol: txnproto.MustProtocol("aria"), Params: params, Shards: 3, Keys: 12, Seed: 1, Early: true},
+		_, err := conformance.RunLoad(conformance.Load{
+			Config:  controltest.Config{Protocol: txnproto.MustProtocol("aria"), Params: params, Shards: 3, Keys: 12, Seed: 1},
 			Clients: 8, Requests: 40, Ops: 4, LeaderChanges: 3,
 		})
 		if err != nil {
 			t.Fatalf("%v: %v", params, err)
-		}
-		if res := r.CheckLevel(history.Serializable); !res.OK {
-			t.Errorf("%v: %v", params, res)
 		}
 	}
 }

@@ -1,14 +1,13 @@
 package broken
 
 import (
-	"errors"
 	"strings"
 	"testing"
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
-	"interleave/txnproto/history"
 )
 
 // Every broken protocol breaks its promise within a few random runs, and in the same
@@ -21,7 +20,7 @@ func TestEachIsCaught(t *testing.T) {
 				t.Fatalf("not caught in %d runs", seed)
 			}
 			t.Logf("seed %d: %v", seed, err)
-			if err := run(t, v.of, seed); err != nil {
+			if err := run(v.of, seed); err != nil {
 				t.Fatalf("%s, seed %d: %v", v.of, seed, err)
 			}
 		})
@@ -31,7 +30,7 @@ func TestEachIsCaught(t *testing.T) {
 func firstBadSeed(t *testing.T, name string) (rng.Seed, error) {
 	const runs = 200
 	for seed := range rng.Seed(runs) {
-		if err := run(t, name, seed); err != nil {
+		if err := run(name, seed); err != nil {
 			if !strings.Contains(err.Error(), "isolation check FAILED") {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
@@ -41,23 +40,13 @@ func firstBadSeed(t *testing.T, name string) (rng.Seed, error) {
 	return runs, nil
 }
 
-func run(t *testing.T, name string, seed rng.Seed) error {
+func run(name string, seed rng.Seed) error {
 	p := txnproto.MustProtocol(name)
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+	_, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: p, Shards: 3, Keys: 12, Present: []txnproto.Key{0, 2, 3, 5, 8, 11}, Seed: seed,
 		},
 		Clients: 6, Requests: 15, Ops: 4,
 	})
-	if err != nil {
-		return err
-	}
-	level, err := history.ParseLevel(p.Promise)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if res := r.CheckLevel(level); !res.OK {
-		return errors.New(res.String())
-	}
-	return nil
+	return err
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
+	"interleave/txnproto/internal/mockhost"
 )
 
 // TestAnomaliesAreKnown: protocols name anomalies that there are. Built-in protocols must list
@@ -49,21 +50,17 @@ func prevented(p *txnproto.Protocol) []history.Kind {
 // random runs random small transactions, at least so many, and fails when something that
 // p prevents occurs.
 func random(t *testing.T, p *txnproto.Protocol, transactions int, from rng.Seed) {
-	level, err := history.ParseLevel(p.Promise)
-	if err != nil {
-		t.Fatal(err)
-	}
 	never := prevented(p)
 	starved := 0
 	for seed, n := from, 0; n < transactions; seed++ {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := RunLoad(Load{
 			Config: controltest.Config{
 				Protocol: p, Shards: 1 + 2*int(seed%2), Keys: 8, Present: []txnproto.Key{0, 1, 3, 6}, Seed: seed,
-				Early: seed%3 == 0, DeclareReadOnly: seed%4 < 2,
+				DeclareReadOnly: seed%4 < 2,
 			},
 			Clients: 8, Requests: 25, Ops: 5, LeaderChanges: int(seed%3) * int(seed%2),
 		})
-		if errors.Is(err, controltest.ErrStarved) {
+		if errors.Is(err, mockhost.ErrStarved) {
 			// Liveness is the conformance suite's business. Here it must stay rare.
 			if starved++; 100*starved > int(seed-from)+100 {
 				t.Fatalf("seed %d: starved for the %d. time: %v", seed, starved, err)
@@ -73,11 +70,8 @@ func random(t *testing.T, p *txnproto.Protocol, transactions int, from rng.Seed)
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		n += r.Commits
-		res, err := verify(r.Driver, level)
-		if err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
-		}
+		n += len(r.History)
+		res := r.Isolation
 		for i := range res.Anomalies { // of each kind those first that are no phantoms
 			if k := kindOf(&res.Anomalies[i]); slices.Contains(never, k) {
 				t.Fatalf("seed %d: %v is not among the Anomalies of its registration:\n%v", seed, k, res)

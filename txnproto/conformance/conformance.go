@@ -33,7 +33,8 @@
 // The command "simulate test" runs the same checks without go test.
 //
 // Package txnproto/commit/conformance tests executors and whole systems. To test a schedule of your own, use
-// controltest.Script. rowlocks_test.go has an example of a protocol that lists an anomaly.
+// controltest.Script. [RunCase] and [RunLoad] run the explorer on programs, rows and parameters of your own.
+// rowlocks_test.go has an example of a protocol that lists an anomaly.
 package conformance
 
 import (

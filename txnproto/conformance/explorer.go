@@ -25,6 +25,8 @@ type explorer struct {
 	search   property.Search
 	freedoms mockhost.Freedoms
 	searched *property.Coverage
+	// setup is nil in the suite, and has the caller's shards, rows and parameters under RunCase and RunLoad.
+	setup *mockhost.Config
 
 	// A search sets the following in its copy of the explorer.
 	demands mockhost.Demands
@@ -77,12 +79,14 @@ func (x explorer) demanding(d mockhost.Demands) explorer {
 func (x explorer) confine(s mockhost.Schedule) mockhost.Schedule {
 	s.Shards = min(s.Shards, cmp.Or(x.search.Shards, s.Shards))
 	s.Coarse = s.Coarse || x.isCoarse() || x.search.Waives(propertyConflicts)
+	// The check of deadlocks knows only which of the suite's rows are absent, and so may be covered by the lock of a gap.
+	s.Coarse = s.Coarse || x.setup != nil
 	return s
 }
 
 func (x explorer) newExecution(s mockhost.Schedule) *mockhost.Execution {
 	e := mockhost.NewExecution(x.p, x.confine(s))
-	e.Traces = x.traces
+	e.Traces, e.Setup = x.traces, x.setup
 	return e
 }
 
@@ -204,6 +208,10 @@ const maxShrinkSteps, maxShrinkPanics = 300_000, 30
 func (x explorer) explain(failed *mockhost.Execution, failure error) error {
 	if bug, ok := errors.AsType[*userbug.Error](failure); x.terse || ok && bug.Unrepeatable {
 		return failure
+	}
+	if x.setup != nil { // No command can replay it, and shrinking would change the caller's shards.
+		steps, _ := failed.Transcript()
+		return fmt.Errorf("after the steps %v: %w", steps, failure)
 	}
 	x.visit = nil
 	hangs, steps, panics := isHang(failure), 0, 0 // Each repetition of a hang takes seconds.

@@ -6,6 +6,7 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/deterministic/internal/locktable"
 )
@@ -17,11 +18,11 @@ func TestScripts(t *testing.T) {
 }
 
 // contended configures clients that contend for six rows on three shards.
-func contended(p *txnproto.Protocol, seed rng.Seed, changes int) controltest.WorldConfig {
+func contended(p *txnproto.Protocol, seed rng.Seed, changes int) conformance.Load {
 	programs := seed.Stream("programs")
-	return controltest.WorldConfig{
+	return conformance.Load{
 		Config:  controltest.Config{Protocol: p, Shards: 3, Keys: 6, Seed: seed, Present: []txnproto.Key{0, 1, 2, 3, 4, 5}},
-		Clients: 8, Requests: 15, LeaderChanges: changes, MaxDelay: 3e6,
+		Clients: 8, Requests: 15, LeaderChanges: changes,
 		Programs: func(int, int) []txnproto.Op {
 			kinds := []txnproto.OpKind{txnproto.Read, txnproto.Modify, txnproto.Write, txnproto.ReadForUpdate, txnproto.Scan}
 			var ops []txnproto.Op
@@ -39,15 +40,12 @@ func contended(p *txnproto.Protocol, seed rng.Seed, changes int) controltest.Wor
 func TestConflictsNeverAbort(t *testing.T) {
 	p := txnproto.MustProtocol("calvin")
 	for seed := range rng.Seed(20) {
-		r, err := controltest.RunWorld(contended(p, seed, 0))
+		r, err := conformance.RunLoad(contended(p, seed, 0))
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		if len(r.Aborts) > 0 || r.Worst != 1 || r.Stats().QueueCount == 0 {
-			t.Fatalf("seed %d: aborts %v, at worst %d attempts, %d waits", seed, r.Aborts, r.Worst, r.Stats().QueueCount)
-		}
-		if err := controltest.Serializable(r.History); err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
+		if len(r.Aborts()) > 0 || len(r.History) != 8*15 || r.Stats().QueueCount == 0 {
+			t.Fatalf("seed %d: aborts %v, %d commits, %d waits", seed, r.Aborts(), len(r.History), r.Stats().QueueCount)
 		}
 	}
 }
@@ -57,17 +55,15 @@ func TestOnlyLostLeadersAbort(t *testing.T) {
 	p := txnproto.MustProtocol("calvin")
 	some := 0
 	for seed := range rng.Seed(40) {
-		r, err := controltest.RunWorld(contended(p, seed, 4))
+		r, err := conformance.RunLoad(contended(p, seed, 4))
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		some += r.Aborts[txnproto.LeaderChange]
-		delete(r.Aborts, txnproto.LeaderChange)
-		if len(r.Aborts) > 0 {
-			t.Fatalf("seed %d: aborts for other reasons: %v", seed, r.Aborts)
-		}
-		if err := controltest.Serializable(r.History); err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
+		aborts := r.Aborts()
+		some += aborts[txnproto.LeaderChange]
+		delete(aborts, txnproto.LeaderChange)
+		if len(aborts) > 0 {
+			t.Fatalf("seed %d: aborts for other reasons: %v", seed, aborts)
 		}
 	}
 	if some == 0 {
@@ -85,11 +81,11 @@ func TestDeadlockWithoutEpochBarrier(t *testing.T) {
 		return c
 	}
 	for seed := range rng.Seed(40) {
-		_, err := controltest.RunWorld(contended(&p, seed, 0))
+		_, err := conformance.RunLoad(contended(&p, seed, 0))
 		if err == nil {
 			continue
 		}
-		if !strings.Contains(err.Error(), "stuck") {
+		if !strings.Contains(err.Error(), "blocked indefinitely") {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		return

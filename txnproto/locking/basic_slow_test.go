@@ -9,7 +9,6 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
 
@@ -24,17 +23,11 @@ func TestBasicRandomRuns(t *testing.T) {
 				for seed := range rng.Seed(1000) {
 					changes := int(seed % 3)
 					r := runBasic(t, yes, shards, changes, seed)
-					if err := controltest.Serializable(r.History); err != nil {
-						t.Fatalf("seed %d: %v", seed, err)
+					// Without recoverable commits, the guaranteed level allows cycles too.
+					if hasCycle(r) {
+						t.Fatalf("seed %d: %v", seed, r.Isolation)
 					}
-					level := history.ReadUncommitted
-					if yes {
-						level = history.Serializable
-					}
-					res := r.CheckLevel(level)
-					if !res.OK {
-						t.Fatalf("seed %d: %v", seed, res)
-					}
+					res := r.Isolation
 					late := r.Stats().Extra["unrecoverable"]
 					found := slices.ContainsFunc(res.Counts, func(n history.Count) bool { return n.Kind == history.G1a })
 					// What a lost leader knew is not counted.
@@ -44,7 +37,7 @@ func TestBasicRandomRuns(t *testing.T) {
 					for name, n := range r.Stats().Extra { // order: sums by name
 						sum[name] += n
 					}
-					sum["cascade"] += uint64(r.Aborts[txnproto.Cascade])
+					sum["cascade"] += uint64(r.Aborts()[txnproto.Cascade])
 				}
 				if sum["dirty-reads"] == 0 || sum["cascades"] == 0 || sum["cascade"] == 0 || (sum["unrecoverable"] == 0) != yes {
 					t.Errorf("counted: %v", sum)

@@ -1,7 +1,6 @@
 package locking
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -9,6 +8,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
@@ -85,11 +85,11 @@ func basicPrograms(seed rng.Seed, keys txnproto.Key) func(client, n int) []txnpr
 	}
 }
 
-func runBasic(t *testing.T, yes bool, shards, leaderChanges int, seed rng.Seed) controltest.WorldResult {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+func runBasic(t *testing.T, yes bool, shards, leaderChanges int, seed rng.Seed) conformance.Result {
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: txnproto.MustProtocol("2pl-basic"), Params: recoverable(yes), Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 			After: func(s txnproto.ShardID, c txnproto.Controller) {
 				if err := c.(*basic).check(); err != nil {
 					t.Fatalf("seed %d, %v: %v", seed, s, err)
@@ -102,7 +102,7 @@ func runBasic(t *testing.T, yes bool, shards, leaderChanges int, seed rng.Seed) 
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		c := s.Controller().(*basic)
 		if err := checkEmpty(c); err != nil || c.dirty.newest.Len() != 0 {
 			t.Fatalf("seed %d: %d exposed keys are left: %v", seed, c.dirty.newest.Len(), err)
@@ -111,8 +111,13 @@ func runBasic(t *testing.T, yes bool, shards, leaderChanges int, seed rng.Seed) 
 	return r
 }
 
+// hasCycle reports whether the dependencies between the committed transactions have one.
+func hasCycle(r conformance.Result) bool {
+	return slices.ContainsFunc(r.Isolation.Anomalies, func(a history.Anomaly) bool { return len(a.Cycle) > 0 })
+}
+
 // Every interleaving of small programs, some of which roll back: the committed ones are
-// serializable, by dependencies and by brute force.
+// serializable.
 func TestBasicEveryInterleaving(t *testing.T) {
 	back := controltest.RollBack
 	rollingBack := [][][]txnproto.Op{
@@ -147,16 +152,11 @@ func TestBasicEveryInterleaving(t *testing.T) {
 				c.Shards = 1
 			}
 			commits := 0
-			_, err := controltest.Explore(c, programs, func(r controltest.Run) error {
+			err := conformance.RunCase(conformance.Case{Config: c, Programs: programs}, func(r conformance.Result) {
 				commits += len(r.History)
-				err := controltest.Serializable(r.History)
-				if yes {
-					err = errors.Join(err, r.SerialOrder(programs))
-					if res := r.CheckLevel(history.Serializable); !res.OK {
-						err = errors.Join(err, errors.New(res.String()))
-					}
+				if hasCycle(r) {
+					t.Errorf("recoverable=%v, programs %d: %v", yes, i, r.Isolation)
 				}
-				return err
 			})
 			if err != nil || commits == 0 {
 				t.Errorf("recoverable=%v, programs %d: %d commits: %v", yes, i, commits, err)

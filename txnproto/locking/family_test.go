@@ -8,6 +8,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -92,12 +93,12 @@ func TestFamilyIsSerializableAndEnds(t *testing.T) {
 	}
 }
 
-func runMember(t *testing.T, m member, shards int, seed rng.Seed) controltest.WorldResult {
+func runMember(t *testing.T, m member, shards int, seed rng.Seed) conformance.Result {
 	p := txnproto.MustProtocol(m.protocol)
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: p, Params: m.params, Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 			After: func(s txnproto.ShardID, c txnproto.Controller) {
 				c2 := strictPart(c)
 				err := c2.check()
@@ -115,10 +116,7 @@ func runMember(t *testing.T, m member, shards int, seed rng.Seed) controltest.Wo
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	if err := controltest.Serializable(r.History); err != nil {
-		t.Fatalf("seed %d: %v", seed, err)
-	}
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		if err := checkEmpty(s.Controller()); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -167,21 +165,22 @@ func TestFamilyReasons(t *testing.T) {
 		"2pl-woundwait": txnproto.Wounded, "2pl-timeout": txnproto.LockTimeout, "2pl-ordered": txnproto.NoReason,
 	} {
 		p := txnproto.MustProtocol(protocol)
-		c := controltest.WorldConfig{
+		c := conformance.Load{
 			Config:  controltest.Config{Protocol: p, Shards: 3, Keys: 6, Seed: 1, Present: []txnproto.Key{0, 1, 2, 3}},
-			Clients: 8, Requests: 20, Ops: 4, Settled: true,
+			Clients: 8, Requests: 20, Ops: 4,
 		}
-		r, err := controltest.RunWorld(c)
+		r, err := conformance.RunLoad(c)
 		if err != nil {
 			t.Fatalf("%s: %v", protocol, err)
 		}
-		if want != txnproto.NoReason && r.Aborts[want] == 0 {
-			t.Errorf("%s: no abort for %v: %v", protocol, want, r.Aborts)
+		aborts := r.Aborts()
+		if want != txnproto.NoReason && aborts[want] == 0 {
+			t.Errorf("%s: no abort for %v: %v", protocol, want, aborts)
 		}
-		delete(r.Aborts, want)
-		delete(r.Aborts, txnproto.Constraint)
-		if len(r.Aborts) > 0 {
-			t.Errorf("%s: aborts for other reasons: %v", protocol, r.Aborts)
+		delete(aborts, want)
+		delete(aborts, txnproto.Constraint)
+		if len(aborts) > 0 {
+			t.Errorf("%s: aborts for other reasons: %v", protocol, aborts)
 		}
 	}
 }

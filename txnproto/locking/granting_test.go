@@ -100,7 +100,7 @@ func TestNoGrantingOrderHidesADeadlock(t *testing.T) {
 		for seed := range suite.Choose[rng.Seed](t, 4, 60) {
 			shards := 1 + 2*int(seed%2)
 			for _, detect := range []string{"immediate", "interval", "wait"} {
-				runWorld(t, shards, seed, map[string]string{"queue": queue, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms"})
+				runLoad(t, shards, seed, map[string]string{"queue": queue, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms"})
 			}
 			runMember(t, member{"2pl", map[string]string{"queue": queue, "detect": "probe"}}, shards, seed)
 			runMember(t, member{"2pl", map[string]string{"queue": queue, "granularity": "auto", "escalate-after": "2", "update-lock": "u"}}, shards, seed)

@@ -1,10 +1,10 @@
 package locking
 
 import (
-	"errors"
 	"testing"
 
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -29,8 +29,7 @@ func op(kind txnproto.OpKind, k ...txnproto.Key) txnproto.Op {
 	return o
 }
 
-// Every interleaving of small programs is serializable, by dependencies and by brute
-// force, and nobody waits for ever.
+// Every interleaving of small programs is serializable, and nobody waits for ever.
 func TestEveryInterleaving(t *testing.T) {
 	for _, m := range members {
 		p := txnproto.MustProtocol(m.protocol)
@@ -44,10 +43,7 @@ func TestEveryInterleaving(t *testing.T) {
 				}
 				c := controltest.Config{Protocol: p, Params: m.params, Shards: shards, Keys: 7, Present: []txnproto.Key{0, 2, 5}}
 				commits := 0
-				_, err := controltest.Explore(c, programs, func(r controltest.Run) error {
-					commits += len(r.History)
-					return errors.Join(controltest.Serializable(r.History), r.SerialOrder(programs))
-				})
+				err := conformance.RunCase(conformance.Case{Config: c, Programs: programs}, func(r conformance.Result) { commits += len(r.History) })
 				if err != nil || commits == 0 {
 					t.Errorf("%v, programs %d, %d shards: %d commits: %v", m, i, shards, commits, err)
 				}

@@ -17,6 +17,6 @@ func TestRandomRunsSlow(t *testing.T) {
 			"detect-interval": "3ms", "detect-after": "2ms",
 			"update-lock": []string{"x", "u"}[seed/15%2],
 		}
-		runWorld(t, 1+int(seed/30%4), 1000+seed, params)
+		runLoad(t, 1+int(seed/30%4), 1000+seed, params)
 	}
 }

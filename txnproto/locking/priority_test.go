@@ -5,6 +5,7 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -23,7 +24,7 @@ func TestHighestPriorityIsNeverAborted(t *testing.T) {
 			for i := range priorities {
 				priorities[i] = txnproto.Priority(i)
 			}
-			r, err := controltest.RunWorld(controltest.WorldConfig{
+			r, err := conformance.RunLoad(conformance.Load{
 				Config: controltest.Config{
 					Protocol: txnproto.MustProtocol(c.protocol), Params: params, Shards: 1 + 2*int(seed%2), Keys: 3,
 					Present: []txnproto.Key{0, 1, 2}, Seed: seed, Priorities: priorities, After: checkAfter(t),
@@ -34,11 +35,8 @@ func TestHighestPriorityIsNeverAborted(t *testing.T) {
 					return []txnproto.Op{{Kind: txnproto.Read, Key: k % 3}, {Kind: txnproto.Modify, Key: (k + 1) % 3}, {Kind: txnproto.Modify, Key: k % 3}}
 				},
 			})
-			if err == nil {
-				err = controltest.Serializable(r.History)
-			}
-			if err != nil || r.Commits != clients || len(r.Aborts) == 0 {
-				t.Fatalf("%v, seed %d: %d commits, aborts %v: %v", c, seed, r.Commits, r.Aborts, err)
+			if err != nil || len(r.History) != clients || len(r.Aborts()) == 0 {
+				t.Fatalf("%v, seed %d: %d commits, aborts %v: %v", c, seed, len(r.History), r.Aborts(), err)
 			}
 			top := r.History[0]
 			for _, a := range r.History {

@@ -5,6 +5,7 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -22,17 +23,14 @@ func init() { txnproto.Register(writerShared) }
 // Blind writes and deletes of a few rows, among scans and inserts, leave no phantom and no pinned key.
 func TestWriterSharedIsSerializable(t *testing.T) {
 	for seed := range rng.Seed(40) {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: writerShared, Shards: 1 + int(seed%2), Keys: 4, Present: []txnproto.Key{0, 3}, Seed: seed, After: checkAfter(t),
 			},
 			Clients: 8, Requests: 12, Ops: 2,
 		})
-		if err == nil {
-			err = controltest.Serializable(r.History)
-		}
-		for i := 0; err == nil && i < len(r.Driver.Shards); i++ {
-			err = checkEmpty(r.Driver.Shards[i].Controller())
+		for i := 0; err == nil && i < len(r.Shards); i++ {
+			err = checkEmpty(r.Shards[i].Controller())
 		}
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -23,24 +24,18 @@ var serializable = []struct {
 	{"tictoc", nil},
 }
 
-// runFamily runs random clients, and fails if one is stuck or a controller leaks state.
-func runFamily(t *testing.T, p *txnproto.Protocol, params map[string]string, shards int, seed rng.Seed) controltest.WorldResult {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+// runFamily runs random clients, and fails if one is stuck, the guaranteed level is violated or a controller leaks state.
+func runFamily(t *testing.T, p *txnproto.Protocol, params map[string]string, shards int, seed rng.Seed) {
+	_, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: p, Params: params, Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 		},
 		Clients: 8, Requests: 12, Ops: 4, LeaderChanges: int(seed % 4),
 	})
 	if err != nil {
 		t.Fatalf("%s %v, %d shards, seed %d: %v", p.Name, params, shards, seed, err)
 	}
-	for _, s := range r.Driver.Shards {
-		if l, ok := s.Controller().(interface{ Leftover() string }); ok && l.Leftover() != "" {
-			t.Fatalf("%s %v, %d shards, seed %d: %s", p.Name, params, shards, seed, l.Leftover())
-		}
-	}
-	return r
 }
 
 func runSerializable(t *testing.T, seeds, from rng.Seed) {
@@ -48,10 +43,7 @@ func runSerializable(t *testing.T, seeds, from rng.Seed) {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprintf("%s%v/%d", p.name, p.params, shards), func(t *testing.T) {
 				for seed := range seeds {
-					r := runFamily(t, txnproto.MustProtocol(p.name), p.params, shards, from+seed)
-					if err := controltest.Serializable(r.History); err != nil {
-						t.Fatalf("seed %d: %v", from+seed, err)
-					}
+					runFamily(t, txnproto.MustProtocol(p.name), p.params, shards, from+seed)
 				}
 			})
 		}
@@ -94,13 +86,7 @@ func reserveAtOnce(t testing.TB, name string) *txnproto.Protocol {
 func TestReservationsAreReleased(t *testing.T) {
 	for _, name := range []string{"occ", "occ-version", "occ-forward", "silo", "tictoc"} {
 		for seed := range suite.Choose[rng.Seed](t, 12, 40) {
-			r := runFamily(t, reserveAtOnce(t, name), nil, 3, seed)
-			if name == "occ-version" {
-				continue
-			}
-			if err := controltest.Serializable(r.History); err != nil {
-				t.Fatalf("%s, seed %d: %v", name, seed, err)
-			}
+			runFamily(t, reserveAtOnce(t, name), nil, 3, seed)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 // Many more random runs.
 func TestRandomRunsSlow(t *testing.T) {
 	for seed := range rng.Seed(1500) {
-		runWorld(t, 1+int(seed%4), 1000+seed)
+		runLoad(t, 1+int(seed%4), 1000+seed)
 	}
 }
 

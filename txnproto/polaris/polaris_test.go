@@ -9,7 +9,6 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
-	"interleave/txnproto/history"
 )
 
 func TestConformance(t *testing.T) { conformance.Run(t, "polaris") }
@@ -44,7 +43,7 @@ func TestPriorityPolicy(t *testing.T) {
 // TestMixedPriorities runs random transactions in which most hold reservations.
 func TestMixedPriorities(t *testing.T) {
 	for _, shards := range []int{1, 3} {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: txnproto.MustProtocol("polaris"), Params: map[string]string{"raise-after": "0", "raise-every": "1"},
 				Shards: shards, Keys: 12, Seed: 1, Priorities: []txnproto.Priority{0, 1, 2},
@@ -54,8 +53,8 @@ func TestMixedPriorities(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if res := r.CheckLevel(history.Serializable); !res.OK || r.Aborts[reserved] == 0 {
-			t.Errorf("%d shards: aborts %v, want some for reservations; %v", shards, r.Aborts, res)
+		if r.Aborts()[reserved] == 0 {
+			t.Errorf("%d shards: aborts %v, want some for reservations", shards, r.Aborts())
 		}
 		for _, s := range r.Shards {
 			if left := s.Controller().(*controller).Leftover(); left != "" {

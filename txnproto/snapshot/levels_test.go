@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
@@ -49,28 +50,18 @@ func TestEveryInterleaving(t *testing.T) {
 				if len(c.programs) > 2 && shards > 1 {
 					continue // too many interleavings
 				}
-				shown, kept := false, true
-				p := txnproto.MustProtocol(name)
-				level, err := history.ParseLevel(p.Promise)
-				if err != nil {
-					t.Fatal(err)
-				}
-				runs, err := controltest.Explore(controltest.Config{
-					Protocol: p, Shards: shards, Keys: 7, Present: []txnproto.Key{1, 2, 5}, LateBegin: true,
-				}, c.programs, func(r controltest.Run) error {
-					res := r.CheckLevel(level)
-					kept = kept && res.OK
-					for _, n := range res.Counts {
+				shown := false
+				config := controltest.Config{Protocol: txnproto.MustProtocol(name), Shards: shards, Keys: 7, Present: []txnproto.Key{1, 2, 5}}
+				err := conformance.RunCase(conformance.Case{Config: config, Programs: c.programs, LateBegin: true}, func(r conformance.Result) {
+					for _, n := range r.Isolation.Counts {
 						shown = shown || n.Kind == c.kind
 					}
-					return nil
 				})
 				if err != nil {
 					t.Fatalf("%s under %s: %v", c.name, name, err)
 				}
-				if shown != c.shown[name] || !kept {
-					t.Errorf("%s under %s on %d shards, %d interleavings: shown is %v, want %v; the promise is kept: %v",
-						c.name, name, shards, runs, shown, c.shown[name], kept)
+				if shown != c.shown[name] {
+					t.Errorf("%s under %s on %d shards: shown is %v, want %v", c.name, name, shards, shown, c.shown[name])
 				}
 			}
 		}

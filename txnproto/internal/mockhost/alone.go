@@ -135,9 +135,6 @@ func (d *Driver) rest() {
 // Waits reports whether a waits on some shard.
 func (d *Driver) Waits(a *Attempt) bool { return slices.Contains(d.Stuck(), a.ID) }
 
-// UntilAnswered lets time pass until a waits no more, or nothing is left to happen.
-func (d *Driver) UntilAnswered(a *Attempt) { d.runTimers(aloneMax, func() bool { return d.Waits(a) }) }
-
 // runTimers advances the clock from timer to timer, by at most limit, while waiting reports true.
 func (d *Driver) runTimers(limit time.Duration, waiting func() bool) {
 	until := d.Loop.Now().Add(limit)

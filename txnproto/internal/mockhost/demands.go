@@ -188,9 +188,6 @@ func (e *Execution) settle() {
 
 // checkRest is called when all transactions have ended.
 func (e *Execution) checkRest() {
-	if !e.Demands.Alone {
-		return
-	}
 	if e.settle(); !e.isAtRest() && e.failure == nil {
 		e.failure = e.withCalls(fmt.Errorf("%w: a timer is set again for ever, although no transaction is open: "+
 			"repeat it only while one waits", ErrLeak), e.suspects()...)

@@ -20,20 +20,6 @@ type Config struct {
 	Keys     txnproto.Key   // rows are 0 to Keys-1
 	Present  []txnproto.Key // those that exist at the start
 	Seed     rng.Seed
-	// Latency draws the delay of a message between controllers or of a log write; nil: none.
-	// RunWorld sets its own.
-	Latency func() time.Duration
-	// Early makes a commit visible some time before the controller hears of it, as
-	// a replicated log does that applies several entries at once.
-	Early bool
-	// LateBegin lets Explore begin a program with its first step instead of before all.
-	LateBegin bool
-	// ParallelPrepare lets Explore prepare a program's shards in every order, and while another
-	// of them waits. Otherwise it prepares one after another, in order of shard.
-	ParallelPrepare bool
-	// MaxPreemptions limits how often in one run Explore switches away from a program that could
-	// take another step; 0: no limit.
-	MaxPreemptions int
 	// DeclareReadOnly has programs that only read and scan declare so; see Protocol.TellReadOnly.
 	DeclareReadOnly bool
 	// Levels are the isolation levels that requests ask for, in turn; empty: none asks.
@@ -61,12 +47,10 @@ type Driver struct {
 	newest  txnproto.Timestamp
 	lastTxn txnproto.TxnID
 	skews   *rng.Stream
-	settled bool // the clocks
 	inFile  bool // the protocol
 	calls   []func()
 	callLog []loggedCall
 	run     event.HandlerID
-	arrived map[[2]txnproto.ShardID]event.Time
 	rivals  []rivals
 
 	// stepped is set if an Execution takes the steps. The messages between controllers then stay in held, in order, until
@@ -92,8 +76,8 @@ func newIdleDriver(c Config) *Driver {
 		panic(err)
 	}
 	c.Protocol = c.Protocol.Under(p)
-	d := &Driver{Config: c, Loop: event.New(), params: p, arrived: map[[2]txnproto.ShardID]event.Time{}}
-	d.callLog = make([]loggedCall, 0, 24) // enough for most runs of Explore
+	d := &Driver{Config: c, Loop: event.New(), params: p}
+	d.callLog = make([]loggedCall, 0, 24) // enough for most runs of an Enumeration
 	d.inFile = protofile.Named(c.Protocol.Name) != nil
 	d.skews = c.Seed.Stream("skews")
 	d.run = d.Loop.Handle("controltest.call", func(arg uint64) {
@@ -136,17 +120,10 @@ func (d *Driver) access(a *Attempt, op txnproto.Op, reply func(txnproto.Answer),
 	next(txnproto.Granted)
 }
 
-func (d *Driver) latency() time.Duration {
-	if d.Latency == nil {
-		return 0
-	}
-	return d.Latency()
-}
-
-// call runs f after a delay.
-func (d *Driver) call(delay time.Duration, f func()) {
+// call runs f after the events that are due now.
+func (d *Driver) call(f func()) {
 	d.calls = append(d.calls, f)
-	d.Loop.After(delay, d.run, uint64(len(d.calls)-1))
+	d.Loop.After(0, d.run, uint64(len(d.calls)-1))
 }
 
 // Attempt is one transaction attempt.
@@ -239,18 +216,11 @@ func (d *Driver) drawTS() txnproto.Timestamp {
 		d.newest++
 		return d.newest
 	}
-	off := 2 * d.Skew
-	if !d.settled {
-		off = time.Duration(d.skews.Uint64n(2*uint64(d.Skew) + 1))
-	}
+	off := time.Duration(d.skews.Uint64n(2*uint64(d.Skew) + 1))
 	ts := d.clockTS(off) + txnproto.Timestamp(d.lastTxn)
 	d.newest = max(d.newest, ts)
 	return ts
 }
-
-// SettleClocks makes every clock as fast as the fastest from now on: timestamps come in
-// order again, after all that have been.
-func (d *Driver) SettleClocks() { d.settled = true }
 
 // clockTS is the least timestamp of a clock that is ahead by off, less the skew.
 func (d *Driver) clockTS(off time.Duration) txnproto.Timestamp {
@@ -306,6 +276,17 @@ func (d *Driver) decide(a *Attempt) {
 		}
 	}
 	d.History = append(d.History, a)
+}
+
+// Aborts counts the attempts that were aborted, by reason. A program that rolls back has no reason, and does not count.
+func (d *Driver) Aborts() map[txnproto.AbortReason]int {
+	counts := map[txnproto.AbortReason]int{}
+	for _, a := range d.all {
+		if a.Reason != txnproto.NoReason {
+			counts[a.Reason]++
+		}
+	}
+	return counts
 }
 
 // Stuck lists the branches that wait.

@@ -12,12 +12,15 @@ import (
 //
 // Messages arrive at once, and at most maxEarlyTicks timers expire while a transaction can run.
 type Enumeration struct {
-	// Programs has the operations. A transaction with a StepAbort there rolls back instead of committing.
+	// Programs has the operations. A transaction with a StepAbort there rolls back instead of committing, and one with
+	// a StepBegin begins before all other steps.
 	Programs Schedule
 	// Steps are the kinds to choose from. Without StepDecide, the last vote decides a commit, and its end is a single step.
 	Steps StepKinds
 	// Aborts lets a client give up. An order has at most one such abort or leader change.
 	Aborts bool
+	// Unpruned also takes the orders that reach a known state. It serves to test the pruning.
+	Unpruned bool
 
 	path [][]Step // at each choice, the step of the current order and those still to be tried
 	seen map[digest]bool
@@ -45,13 +48,18 @@ func (n *Enumeration) Next() bool {
 // returns false.
 func (e *Execution) RunNext(n *Enumeration) (complete bool, _ error) {
 	e.start()
+	for _, step := range n.Programs.Steps {
+		if step.Kind == StepBegin {
+			e.try(step)
+		}
+	}
 	var faults, ticks int
 	for depth := 0; e.failure == nil; depth++ {
 		options := n.await(e, faults == 0, ticks < maxEarlyTicks)
 		if depth == len(n.path) {
 			state := e.state()
 			state.add(uint64(faults), uint64(ticks))
-			if n.seen[state] {
+			if n.seen[state] && !n.Unpruned {
 				return false, e.failure
 			}
 			n.seen[state] = true

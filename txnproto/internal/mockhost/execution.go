@@ -15,8 +15,8 @@ import (
 // An Execution runs a Schedule. It skips each step that the engine could not take at that point, so any list of steps is
 // a schedule. After the last, it completes the transactions in their order.
 //
-// Run takes the steps as they are given, RunAtRandom draws them, and RunNext takes each order in turn. Their error is a
-// failure to end, a breach of the controller's contract, or an unmet demand. The caller checks the history.
+// Run takes the steps as they are given, RunAtRandom and RunClients draw them, and RunNext takes each order in turn. Their
+// error is a failure to end, a breach of the controller's contract, or an unmet demand. The caller checks the history.
 type Execution struct {
 	*Driver
 	protocol *txnproto.Protocol
@@ -27,6 +27,10 @@ type Execution struct {
 	failure  error          // it ends the execution
 	watched  []*transaction // those that are unopposed, and not over
 
+	stepTime time.Duration
+
+	// Setup may be set before the run. It replaces the rows and the default parameters of a schedule.
+	Setup *Config
 	// Demands may be set before the run.
 	Demands Demands
 	// Traces may be set before the run of a protocol in a file; see FileCalls.
@@ -49,6 +53,8 @@ const (
 	// stepTime is how long a step takes, so that timers of equal length expire in the order in which they were set.
 	stepTime = time.Nanosecond
 	idleTick = time.Second
+	// patience is how long a wait may last until a timer ends it.
+	patience = time.Hour
 	// clockSkew is that of a Schedule with skewed timestamps.
 	clockSkew = 3 * time.Millisecond
 )
@@ -58,7 +64,7 @@ var ErrStuck = errors.New("blocked indefinitely")
 
 // NewExecution does not call the protocol yet. After a panic during its run, the execution has the steps so far.
 func NewExecution(p *txnproto.Protocol, s Schedule) *Execution {
-	e := &Execution{protocol: p, given: s, taken: make([]takenStep, 0, min(4*len(s.Steps)+8, 256))}
+	e := &Execution{protocol: p, given: s, stepTime: stepTime, taken: make([]takenStep, 0, min(4*len(s.Steps)+8, 256))}
 	for range s.txns() {
 		e.addTransaction()
 	}
@@ -77,7 +83,10 @@ func (e *Execution) addTransaction(ops ...txnproto.Op) *transaction {
 	return t
 }
 
-func (e *Execution) start() {
+func (e *Execution) config() Config {
+	if e.Setup != nil {
+		return *e.Setup
+	}
 	c := Config{Protocol: e.protocol, Shards: e.given.Shards, Keys: e.given.keys(), DeclareReadOnly: e.given.ReadOnly}
 	for k := range c.Keys {
 		if !isAbsent(k) {
@@ -87,7 +96,11 @@ func (e *Execution) start() {
 	if e.given.Skewed {
 		c.Skew = clockSkew
 	}
-	e.Driver = newIdleDriver(c)
+	return c
+}
+
+func (e *Execution) start() {
+	e.Driver = newIdleDriver(e.config())
 	if e.Traces {
 		e.recordFileCalls()
 	}
@@ -155,7 +168,7 @@ func (e *Execution) try(s Step) bool {
 	}
 	e.taken = append(e.taken, taken)
 	e.excuse(s)
-	elapsed := stepTime
+	elapsed := e.stepTime
 	switch s.Kind {
 	case StepLeader:
 		e.Shards[s.Shard].ChangeLeader()
@@ -203,7 +216,7 @@ func (e *Execution) complete() error {
 		e.fail(fmt.Errorf("%w: the controllers still send messages after %d steps", ErrLeak, maxEvents))
 	case e.Open() > 0:
 		e.fail(fmt.Errorf("%w: %d branches have not finished", ErrLeak, e.Open()))
-	default:
+	case e.Demands.Alone:
 		e.checkRest()
 	}
 	return e.failure

@@ -206,10 +206,7 @@ func (s *Shard) Send(to txnproto.ShardID, m *txnproto.PeerMessage) {
 		s.d.held = append(s.d.held, heldMessage{s.id, to, deliver})
 		return
 	}
-	way := [2]txnproto.ShardID{s.id, to}
-	at := max(s.Now().Add(s.d.latency()), s.d.arrived[way])
-	s.d.arrived[way] = at
-	s.d.call(at.Sub(s.Now()), deliver)
+	s.d.call(deliver)
 }
 
 type heldMessage struct {

@@ -23,6 +23,8 @@ type Odds struct {
 	leaderChanges int
 	// atRisk counts the transactions for which a new leader of a shard matters most.
 	atRisk func(*Execution, *Shard) int
+
+	options []option // reused by takeStep
 }
 
 const pauseFactor = 1024
@@ -69,33 +71,44 @@ func (e *Execution) RunAtRandom(o *Odds) error {
 	e.start()
 	o.txns = []uint64{2}
 	for range e.txns {
-		o.txns = append(o.txns, pick[uint64](o.random, 1, 4))
+		o.addTransaction()
 	}
-	var options []option
 	for range 20 * (len(e.txns) + len(e.given.Steps)) { // Timers and messages may go on for ever.
-		options = o.appendOptions(options[:0], e)
-		if len(options) == 0 || e.failure != nil {
+		if _, ok := o.takeStep(e); !ok {
 			break
-		}
-		drawn := o.random.Uint64n(options[len(options)-1].upTo)
-		step := options[slices.IndexFunc(options, func(x option) bool { return drawn < x.upTo })].step
-		if step.Kind == StepLeader {
-			o.leaderChanges--
-		}
-		if step.Txn == 1 && len(e.taken)+1 == o.stall {
-			o.txns[1] = 0
-		}
-		switch {
-		case step.Txn == o.paused:
-			o.paused = 0
-		case o.paused == 0 && step.Kind == o.pauseAfter && o.random.Uint64n(3) > 0:
-			o.paused = step.Txn
-		}
-		if e.try(step); o.kinds[StepDeliver] == 0 { // Messages take no time.
-			e.deliverAll()
 		}
 	}
 	return e.complete()
+}
+
+// addTransaction draws the speed of the next transaction.
+func (o *Odds) addTransaction() { o.txns = append(o.txns, pick[uint64](o.random, 1, 4)) }
+
+// takeStep draws a step and takes it, unless there is none.
+func (o *Odds) takeStep(e *Execution) (_ Step, ok bool) {
+	options := o.appendOptions(o.options[:0], e)
+	o.options = options
+	if len(options) == 0 || e.failure != nil {
+		return Step{}, false
+	}
+	drawn := o.random.Uint64n(options[len(options)-1].upTo)
+	step := options[slices.IndexFunc(options, func(x option) bool { return drawn < x.upTo })].step
+	if step.Kind == StepLeader {
+		o.leaderChanges--
+	}
+	if step.Txn == 1 && len(e.taken)+1 == o.stall {
+		o.txns[1] = 0
+	}
+	switch {
+	case step.Txn == o.paused:
+		o.paused = 0
+	case o.paused == 0 && step.Kind == o.pauseAfter && o.random.Uint64n(3) > 0:
+		o.paused = step.Txn
+	}
+	if e.try(step); o.kinds[StepDeliver] == 0 { // Messages take no time.
+		e.deliverAll()
+	}
+	return step, true
 }
 
 // An option is a step that can come next.
@@ -131,9 +144,10 @@ func (o *Odds) appendOptions(options []option, e *Execution) []option {
 			break
 		}
 		t.eachAllowed(aborted, func(s Step) {
-			if s.Kind == StepAbort && t.aborted() { // It is no fault then.
+			rollsBack := t.rollsBack && t.committing && !t.aborted()
+			if s.Kind == StepAbort && (t.aborted() || rollsBack) { // It is no fault then.
 				offer(s, max(1, o.kinds[StepFinish]))
-			} else {
+			} else if !rollsBack {
 				offer(s, o.kinds[s.Kind])
 			}
 		})

@@ -108,6 +108,21 @@ func (s Step) opString() string {
 	return text[:len(text)-1] + clauses + text[len(text)-1:]
 }
 
+// opNotation returns "" for an operation that a schedule cannot have.
+func opNotation(txn uint64, op txnproto.Op) string {
+	if op.Kind == txnproto.Scan {
+		return fmt.Sprintf("r%d[k%d..k%d]", txn, op.Key, op.End-1)
+	}
+	if letter, ok := opLetters[op.Kind]; ok {
+		return fmt.Sprintf("%c%d(k%d)", letter, txn, op.Key)
+	}
+	return ""
+}
+
+var opLetters = map[txnproto.OpKind]rune{
+	txnproto.Read: 'r', txnproto.ReadForUpdate: 'u', txnproto.Write: 'w', txnproto.Insert: 'i', txnproto.Delete: 'd',
+}
+
 // LockTimeout is the only Op.Timeout that a Schedule has.
 const LockTimeout = time.Millisecond
 

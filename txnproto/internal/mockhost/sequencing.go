@@ -52,13 +52,6 @@ func (d *Driver) forgo(a *Attempt) {
 	}
 }
 
-// forgo is Driver.forgo by messages.
-func (s *session) forgo(a *Attempt) {
-	for _, sh := range s.w.unvisited(a) {
-		s.w.call(s.w.delay(), func() { sh.Forgo(a) })
-	}
-}
-
 // Forgo gives up a's claims here.
 func (s *Shard) Forgo(a *Attempt) {
 	b := s.newBranch(a)
@@ -66,12 +59,11 @@ func (s *Shard) Forgo(a *Attempt) {
 	s.end(b, txnproto.Aborted)
 }
 
-// Log puts a batch into the shard's log, which takes as long as a message.
+// Log puts a batch into the shard's log, which takes no time.
 func (s *Shard) Log(*txnproto.Batch) {
 	s.mustBeInCall("Log")
-	s.batchAt = max(s.batchAt, s.Now().Add(s.d.latency()))
 	term := s.term
-	s.d.call(s.batchAt.Sub(s.Now()), func() {
+	s.d.call(func() {
 		if s.term == term {
 			s.enter(func() { txnproto.MustAs[txnproto.Logger](s.control).Logged() })
 		}

@@ -61,11 +61,8 @@ type Shard struct {
 	slots    []*branch // live, by Slot
 	inCall   bool
 	todo     []func()
-	prepared []*branch  // in log order, not yet ended
-	log      []*branch  // commits logged and not yet finished, in log order
-	batchAt  event.Time // when the newest batch is in the log
-	applyAt  event.Time
-	finishAt event.Time
+	prepared []*branch        // in log order, not yet ended
+	log      []*branch        // commits logged and not yet finished, in log order
 	exposed  txnproto.Version // the newest that was exposed
 	seen     digest           // of all that its controllers have been told
 	blocked  func(tx *txnproto.Txn, k txnproto.Key, on []txnproto.TxnID)

@@ -24,6 +24,7 @@ type transaction struct {
 	requested  bool // it has taken a step of its commit
 	told       bool // a shard has finished it at its client's request, so that the client sends no more operations
 	retried    bool
+	rollsBack  bool // its client aborts it after the last operation; only RunClients sets it
 	// unopposed is set while nothing excuses a wait or an abort of the attempt; see Execution.checkUnopposed.
 	unopposed bool
 	disjoint  bool         // no other transaction uses its keys; it is set only under Demands.Disjoint

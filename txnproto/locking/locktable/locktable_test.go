@@ -84,7 +84,7 @@ func TestMatchesBuiltIn(t *testing.T) {
 	builtin := txnproto.BuiltinProtocol("2pl")
 	for seed := range rng.Seed(12) {
 		run := func(p *txnproto.Protocol) []any {
-			r, err := controltest.RunWorld(controltest.WorldConfig{
+			r, err := conformance.RunLoad(conformance.Load{
 				Config: controltest.Config{
 					Protocol: p, Shards: 3, Keys: 9, Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 					Params: map[string]string{"queue": param.Granting().Choices[seed%3], "detect": []string{"immediate", "probe"}[seed%2]},
@@ -94,7 +94,7 @@ func TestMatchesBuiltIn(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			facts := []any{r.Aborts, r.Stats()}
+			facts := []any{r.Aborts(), r.Stats()}
 			for _, a := range r.History {
 				facts = append(facts, a.ID, a.Outcome, a.Reads, a.Writes)
 			}

@@ -2,22 +2,13 @@ package postgres
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
-
-func read(k txnproto.Key) txnproto.Op { return txnproto.Op{Kind: txnproto.Read, Key: k} }
-
-func write(k txnproto.Key) txnproto.Op { return txnproto.Op{Kind: txnproto.Write, Key: k, Value: 1} }
-
-func insert(k txnproto.Key) txnproto.Op { return txnproto.Op{Kind: txnproto.Insert, Key: k, Value: 1} }
-
-func scan(lo, hi txnproto.Key) txnproto.Op {
-	return txnproto.Op{Kind: txnproto.Scan, Key: lo, End: hi}
-}
 
 // The conflicting row locks of the manual, table 13.3.
 func TestRowLockConflicts(t *testing.T) {
@@ -60,58 +51,33 @@ func TestFiveAnomalies(t *testing.T) {
 		prevented = "prevented"
 		fails     = "write-conflict"
 	)
-	read2 := scan(3, 6)
 	for _, c := range []struct {
-		name     string
-		programs [][]txnproto.Op
-		plan     []int // whose step comes next; a commit has two
-		want     [3]string
+		name, steps string
+		want        [3]string
 	}{
+		{"dirty read", "t1 update 1, t2 read 1, t2 commit, t1 abort", [3]string{prevented, prevented, prevented}},
+		{"non-repeatable read", "t1 read 1, t2 update 1, t2 commit, t1 read 1, t1 commit", [3]string{happens, prevented, prevented}},
+		{"phantom", "t1 scan 3 6, t2 insert 4, t2 commit, t1 scan 3 6, t1 commit", [3]string{happens, prevented, prevented}},
+		{"lost update", "t1 read 1, t2 read 1, t1 update 1, t2 update 1, t1 commit, t2 commit", [3]string{happens, fails, fails}},
 		{
-			"dirty read",
-			[][]txnproto.Op{{write(1), controltest.RollBack}, {read(1)}},
-			[]int{0, 1, 1, 1, 0},
-			[3]string{prevented, prevented, prevented},
-		},
-		{
-			"non-repeatable read",
-			[][]txnproto.Op{{read(1), read(1)}, {write(1)}},
-			[]int{0, 1, 1, 1, 0},
-			[3]string{happens, prevented, prevented},
-		},
-		{
-			"phantom",
-			[][]txnproto.Op{{read2, read2}, {insert(4)}},
-			[]int{0, 1, 1, 1, 0},
-			[3]string{happens, prevented, prevented},
-		},
-		{
-			"lost update",
-			[][]txnproto.Op{{read(1), write(1)}, {read(1), write(1)}},
-			[]int{0, 1, 0, 1, 0, 0},
-			[3]string{happens, fails, fails},
-		},
-		{
-			"write skew",
-			[][]txnproto.Op{{read(1), read(2), write(1)}, {read(1), read(2), write(2)}},
-			[]int{0, 0, 1, 1, 0, 1, 0, 0},
+			"write skew", "t1 read 1, t1 read 2, t2 read 1, t2 read 2, t1 update 1, t2 update 2, t1 commit, t2 commit",
 			[3]string{happens, happens, "ssi-pivot"},
 		},
 	} {
 		for i, level := range []txnproto.Level{txnproto.ReadCommitted, txnproto.RepeatableRead, txnproto.Serializable} {
-			r := controltest.Follow(controltest.Config{
+			stands, d := controltest.Play(controltest.Config{
 				Protocol: txnproto.MustProtocol("postgres"), Shards: 1, Keys: 7, Present: []txnproto.Key{1, 2, 5},
 				Levels: []txnproto.Level{level},
-			}, c.programs, c.plan)
+			}, strings.Split("t1 begin, t2 begin, "+c.steps, ", "))
 			got := prevented
-			if res := r.CheckLevel(history.ReadCommitted); !res.OK {
+			if res := d.CheckLevel(history.ReadCommitted); !res.OK {
 				t.Errorf("%s at %v: %v", c.name, level, res)
 			} else if len(res.Anomalies) > 0 {
 				got = happens
 			}
-			for _, a := range r.Attempts {
-				if a.Reason != txnproto.NoReason {
-					got = a.Reason.String()
+			for stand := range strings.SplitSeq(stands[len(stands)-1], ", ") {
+				if _, end, _ := strings.Cut(stand, " "); end != "committed" && end != "rolled back" {
+					got = end
 				}
 			}
 			if got != c.want[i] {

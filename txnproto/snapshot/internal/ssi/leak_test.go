@@ -6,6 +6,7 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/snapshot/internal/ssi"
 
@@ -15,7 +16,7 @@ import (
 // After random transactions and leader changes, pruning frees everything.
 func TestNothingLeaks(t *testing.T) {
 	for seed := range rng.Seed(120) {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: txnproto.MustProtocol("ssi"), Shards: 1 + int(seed%3), Keys: 9, Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 				Params: map[string]string{"conflict": []string{"first-updater", "first-committer"}[seed/60]},
@@ -25,7 +26,7 @@ func TestNothingLeaks(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		for _, s := range r.Driver.Shards {
+		for _, s := range r.Shards {
 			tracker := reflect.ValueOf(s.Controller()).Elem().FieldByName("SSI").Interface().(*ssi.Tracker)
 			if left := tracker.Leftover(); left != "" {
 				t.Fatalf("seed %d: %s", seed, left)

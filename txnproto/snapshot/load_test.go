@@ -9,6 +9,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
@@ -22,33 +23,26 @@ func TestRandomRunsKeepTheirLevel(t *testing.T) {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
 				for seed := range suite.Choose[rng.Seed](t, 15, 60) {
-					runWorld(t, name, shards, seed)
+					runLoad(t, name, shards, seed)
 				}
 			})
 		}
 	}
 }
 
-func runWorld(t *testing.T, name string, shards int, seed rng.Seed) controltest.WorldResult {
+func runLoad(t *testing.T, name string, shards int, seed rng.Seed) conformance.Result {
 	p := txnproto.MustProtocol(name)
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: p, Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 		},
 		Clients: 8, Requests: 12, Ops: 4, LeaderChanges: int(seed % 4),
 	})
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	level, err := history.ParseLevel(p.Promise)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if res := r.CheckLevel(level); !res.OK {
-		t.Fatalf("seed %d: %v", seed, res)
-	}
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		nothingLeft(t, seed, s.Controller())
 	}
 	return r
@@ -70,24 +64,20 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 	spared := 0 // runs in which somebody asked for less, and got less
 	seeds := suite.Choose(t, 48, 150)
 	for seed := range rng.Seed(seeds) {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: p, Shards: 1 + int(seed%2)*2, Keys: 6, Present: []txnproto.Key{0, 2, 3, 5}, Seed: seed,
-				Early: seed%3 == 0, Levels: mixes[int(seed)%len(mixes)],
+				Levels: mixes[int(seed)%len(mixes)],
 			},
 			Clients: 8, Requests: 15, Ops: 4, LeaderChanges: int(seed % 4),
 		})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		res := r.CheckLevel(history.ReadCommitted)
-		if !res.OK {
-			t.Fatalf("seed %d: %v", seed, res)
-		}
-		if !res.Keeps(history.Snapshot) {
+		if !r.Isolation.Keeps(history.Snapshot) {
 			spared++
 		}
-		for _, s := range r.Driver.Shards {
+		for _, s := range r.Shards {
 			nothingLeft(t, seed, s.Controller())
 		}
 	}
@@ -108,7 +98,7 @@ func TestManyLeaders(t *testing.T) {
 
 func runManyLeaders(t *testing.T, name string, seed rng.Seed) {
 	p := txnproto.MustProtocol(name)
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+	_, err := conformance.RunLoad(conformance.Load{
 		Config:  controltest.Config{Protocol: p, Shards: 2, Keys: 4, Present: []txnproto.Key{0, 1, 2, 3}, Seed: seed},
 		Clients: 6, Requests: 15, LeaderChanges: 80,
 		Programs: func(client, n int) []txnproto.Op {
@@ -118,13 +108,6 @@ func runManyLeaders(t *testing.T, name string, seed rng.Seed) {
 	})
 	if err != nil {
 		t.Fatalf("%s, seed %d: %v", name, seed, err)
-	}
-	level, err := history.ParseLevel(p.Promise)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if res := r.CheckLevel(level); !res.OK {
-		t.Fatalf("%s, seed %d: %v", name, seed, res)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -21,33 +22,28 @@ func TestRandomRunsFollowTimestamps(t *testing.T) {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
 				for seed := range suite.Choose[rng.Seed](t, 20, 60) {
-					runWorld(t, name, shards, seed)
+					runLoad(t, name, shards, seed)
 				}
 			})
 		}
 	}
 }
 
-func runWorld(t *testing.T, name string, shards int, seed rng.Seed) controltest.WorldResult {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+func runLoad(t *testing.T, name string, shards int, seed rng.Seed) conformance.Result {
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: txnproto.MustProtocol(name), Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 		},
 		Clients: 8, Requests: 12, Ops: 4, LeaderChanges: int(seed % 4),
 	})
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	if err := controltest.Serializable(r.History); err != nil {
+	if err := checkTimestampOrder(r.History); err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	for _, e := range controltest.Edges(r.History) {
-		if from, to := r.History[e.From], r.History[e.To]; from.TS > to.TS {
-			t.Fatalf("seed %d: %v -%s(%d)-> %v goes back in time", seed, from.ID, e.Kind, e.Key, to.ID)
-		}
-	}
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		switch c := s.Controller().(type) {
 		case *to:
 			noneLeft(t, seed, c, s.Store())
@@ -66,6 +62,38 @@ func runWorld(t *testing.T, name string, shards int, seed rng.Seed) controltest.
 	return r
 }
 
+// checkTimestampOrder verifies that every dependency follows timestamp order. Whoever reads or writes a version is no older
+// than the writers of that and all earlier versions of the key, and no younger than those of later ones.
+func checkTimestampOrder(committed []*controltest.Attempt) error {
+	type write struct {
+		version txnproto.Version
+		by      *controltest.Attempt
+	}
+	writes := map[txnproto.Key][]write{}
+	for _, a := range committed {
+		for _, w := range a.Writes {
+			writes[w.Key] = append(writes[w.Key], write{w.Version, a})
+		}
+	}
+	for _, a := range committed {
+		var accessed []controltest.ReadOf
+		for _, r := range a.Reads {
+			accessed = append(accessed, r.ReadOf)
+		}
+		for _, w := range a.Writes {
+			accessed = append(accessed, w.ReadOf)
+		}
+		for _, x := range accessed {
+			for _, w := range writes[x.Key] {
+				if w.by != a && (w.version <= x.Version) != (w.by.TS < a.TS) {
+					return fmt.Errorf("the dependency between %v and %v on key %d goes back in time", w.by.ID, a.ID, x.Key)
+				}
+			}
+		}
+	}
+	return nil
+}
+
 func noneLeft(t *testing.T, seed rng.Seed, c *to, store txnproto.Store) {
 	if len(c.items.free) != len(c.items.prewrites)-1 {
 		t.Fatalf("seed %d: %d of %d pending writes are left", seed, len(c.items.prewrites)-1-len(c.items.free), len(c.items.prewrites)-1)
@@ -82,7 +110,7 @@ func TestWritesAreSkipped(t *testing.T) {
 	for name, thomas := range map[string]bool{"to": false, "to-thomas": true} { // order: each by itself
 		skipped, late := uint64(0), 0
 		for seed := range rng.Seed(20) {
-			r, err := controltest.RunWorld(controltest.WorldConfig{
+			r, err := conformance.RunLoad(conformance.Load{
 				Config:  controltest.Config{Protocol: txnproto.MustProtocol(name), Shards: 2, Keys: 12, Seed: seed},
 				Clients: 8, Requests: 20,
 				Programs: func(client, n int) []txnproto.Op {
@@ -96,10 +124,7 @@ func TestWritesAreSkipped(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := controltest.Serializable(r.History); err != nil {
-				t.Fatalf("seed %d: %v", seed, err)
-			}
-			late += r.Aborts[txnproto.TSOrder]
+			late += r.Aborts()[txnproto.TSOrder]
 			skipped += r.Stats().Extra["skipped-writes"]
 		}
 		if (skipped > 0) != thomas || (late == 0) != thomas {
@@ -111,7 +136,7 @@ func TestWritesAreSkipped(t *testing.T) {
 // Without leader changes, a read-only transaction never aborts under mvto.
 func TestReadsNeverAbort(t *testing.T) {
 	for seed := range rng.Seed(20) {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config:  controltest.Config{Protocol: txnproto.MustProtocol("mvto"), Shards: 2, Keys: 6, Present: []txnproto.Key{0, 1, 2}, Seed: seed},
 			Clients: 8, Requests: 20,
 			Programs: func(client, n int) []txnproto.Op {
@@ -126,7 +151,7 @@ func TestReadsNeverAbort(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, a := range r.History {
-			if int(a.Request-1)/20 < 4 && a.Number > 1 {
+			if a.Client < 4 && a.Number > 1 {
 				t.Fatalf("seed %d: %v only reads and needs attempt %d", seed, a.ID, a.Number)
 			}
 		}

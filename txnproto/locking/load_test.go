@@ -7,6 +7,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/locking/internal/deadlock"
 	"interleave/txnproto/locking/internal/lockmgr"
@@ -37,7 +38,7 @@ func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
 			for _, shards := range []int{1, 3} {
 				t.Run(fmt.Sprintf("%s/%s/%d", victim, detect, shards), func(t *testing.T) {
 					for seed := range suite.Choose[rng.Seed](t, 2, 6) {
-						runWorld(t, shards, seed, map[string]string{
+						runLoad(t, shards, seed, map[string]string{
 							"victim": victim, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms",
 							"update-lock": []string{"x", "u"}[seed%2],
 						})
@@ -50,7 +51,7 @@ func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
 
 // checkCounters compares the counters with each other and, where every deadlock
 // costs one attempt, with the aborts.
-func checkCounters(t *testing.T, r controltest.WorldResult, exact bool) {
+func checkCounters(t *testing.T, r conformance.Result, exact bool) {
 	s := r.Stats()
 	cycles := uint64(0)
 	for n, count := range s.CycleLength {
@@ -59,7 +60,7 @@ func checkCounters(t *testing.T, r controltest.WorldResult, exact bool) {
 		}
 		cycles += count
 	}
-	aborts := uint64(r.Aborts[txnproto.Deadlock])
+	aborts := uint64(r.Aborts()[txnproto.Deadlock])
 	if cycles != s.Deadlocks || s.FalseDeadlocks > s.Deadlocks || aborts > s.Deadlocks || exact && aborts != s.Deadlocks {
 		t.Errorf("%d cycles, %d deadlocks, %d of them false, %d aborts", cycles, s.Deadlocks, s.FalseDeadlocks, aborts)
 	}
@@ -70,7 +71,7 @@ func checkCounters(t *testing.T, r controltest.WorldResult, exact bool) {
 func TestFalseDeadlocksAreCounted(t *testing.T) {
 	found := uint64(0)
 	for seed := range rng.Seed(20) {
-		r, err := controltest.RunWorld(controltest.WorldConfig{
+		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: txnproto.MustProtocol("2pl"), Shards: 3, Keys: 6, Seed: seed, Present: []txnproto.Key{0, 1, 2, 3},
 				Params: map[string]string{"lock-timeout": "1ms"}, After: checkAfter(t),
@@ -80,7 +81,7 @@ func TestFalseDeadlocksAreCounted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Aborts[txnproto.LockTimeout] == 0 {
+		if r.Aborts()[txnproto.LockTimeout] == 0 {
 			t.Errorf("seed %d: no lock timed out", seed)
 		}
 		found += r.Stats().FalseDeadlocks
@@ -90,11 +91,11 @@ func TestFalseDeadlocksAreCounted(t *testing.T) {
 	}
 }
 
-func runWorld(t *testing.T, shards int, seed rng.Seed, params map[string]string) {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+func runLoad(t *testing.T, shards int, seed rng.Seed, params map[string]string) {
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: txnproto.MustProtocol("2pl"), Params: params, Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 			After: checkAfter(t),
 		},
 		Clients: 8, Requests: 12, Ops: 4, LeaderChanges: int(seed % 3),
@@ -102,11 +103,8 @@ func runWorld(t *testing.T, shards int, seed rng.Seed, params map[string]string)
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	if err := controltest.Serializable(r.History); err != nil {
-		t.Fatalf("seed %d: %v", seed, err)
-	}
 	checkCounters(t, r, shards == 1 && seed%3 == 0)
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		if err := checkEmpty(s.Controller()); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

@@ -7,6 +7,7 @@ import (
 	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -16,7 +17,7 @@ func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
 	for _, shards := range []int{1, 3} {
 		t.Run(fmt.Sprint(shards), func(t *testing.T) {
 			for seed := range rng.Seed(60) {
-				runWorld(t, shards, seed)
+				runLoad(t, shards, seed)
 			}
 		})
 	}
@@ -50,21 +51,18 @@ func TestRecordsArePruned(t *testing.T) {
 	}
 }
 
-func runWorld(t *testing.T, shards int, seed rng.Seed) {
-	r, err := controltest.RunWorld(controltest.WorldConfig{
+func runLoad(t *testing.T, shards int, seed rng.Seed) {
+	r, err := conformance.RunLoad(conformance.Load{
 		Config: controltest.Config{
 			Protocol: txnproto.MustProtocol("occ"), Shards: shards, Keys: 9,
-			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed, Early: seed%3 == 0,
+			Present: []txnproto.Key{0, 2, 3, 5, 8}, Seed: seed,
 		},
 		Clients: 8, Requests: 12, Ops: 4, LeaderChanges: int(seed % 4),
 	})
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	if err := controltest.Serializable(r.History); err != nil {
-		t.Fatalf("seed %d: %v", seed, err)
-	}
-	for _, s := range r.Driver.Shards {
+	for _, s := range r.Shards {
 		c := s.Controller().(*occ)
 		if c.history.first != c.history.tnc+1 || c.history.writers.heads.Len() != 0 || c.history.readers.heads.Len() != 0 ||
 			!c.readPhase.empty() || c.history.scanners != 0 || !c.reservations.empty() {

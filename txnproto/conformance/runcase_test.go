@@ -1,12 +1,12 @@
-package controltest_test
+package conformance_test
 
 import (
-	"errors"
+	"strings"
 	"testing"
 
-	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
+	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
 
@@ -57,9 +57,9 @@ func explore(t *testing.T, protocol string, shards int, programs [][]txnproto.Op
 		t.Fatalf("no protocol %s", protocol)
 	}
 	c := controltest.Config{Protocol: p, Shards: shards, Keys: 7, Present: []txnproto.Key{0, 2, 5}}
-	runs, err = controltest.Explore(c, programs, func(r controltest.Run) error {
+	err = conformance.RunCase(conformance.Case{Config: c, Programs: programs}, func(r conformance.Result) {
+		runs++
 		commits += len(r.History)
-		return errors.Join(controltest.Serializable(r.History), r.SerialOrder(programs))
 	})
 	return runs, commits, err
 }
@@ -101,8 +101,8 @@ func TestInterleavingsCatchBrokenProtocols(t *testing.T) {
 				continue
 			}
 			shards := 2
-			if _, _, err := explore(t, b.protocol, shards, s.programs); err == nil {
-				t.Errorf("%s passes %s", b.protocol, s.name)
+			if _, _, err := explore(t, b.protocol, shards, s.programs); err == nil || !strings.Contains(err.Error(), "isolation check FAILED") {
+				t.Errorf("%s, %s: got %v, want an anomaly", b.protocol, s.name, err)
 			}
 		}
 	}
