@@ -8,6 +8,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/deadlock"
 	"interleave/txnproto/locking/internal/lockmgr"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // strictPart returns the twoPhase that every controller of this package is or embeds.
@@ -131,7 +132,7 @@ func (c *twoPhase) checkIntention(r *lockmgr.Request) error {
 	if l.Row == U || l.Row == X {
 		need = IX
 	}
-	if Join(have, need) != have {
+	if lockmode.Join(have, need) != have {
 		return fmt.Errorf("%v has %v at %d and %v on the table", r.Txn.ID, l, k, have)
 	}
 	return nil

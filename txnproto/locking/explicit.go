@@ -3,6 +3,7 @@ package locking
 import (
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/lockmgr"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // The methods in this file let simulate schedule run a lock exercise, in which the transactions
@@ -21,7 +22,7 @@ func (c *twoPhase) RequestLock(tx *txnproto.Txn, k txnproto.Key, mode Mode) txnp
 func (c *twoPhase) lockRequested(t *lockmgr.Txn) bool {
 	k := t.Op.Key
 	held := c.locks.Table.Held(t, k).Row
-	l := Lock{Row: Join(held, Mode(t.Op.Value))}
+	l := Lock{Row: lockmode.Join(held, Mode(t.Op.Value))}
 	switch {
 	case l.Row == U:
 		l.Gap = IX

@@ -19,9 +19,3 @@ const (
 
 // Lock is a pair of modes on one key: Row for the row, and Gap for the gap before it.
 type Lock = lockmgr.Lock
-
-// Compatible reports whether two transactions may hold a and b on the same item.
-func Compatible(a, b Mode) bool { return lockmgr.Compatible(a, b) }
-
-// Join returns the mode to which a holder of a upgrades when it requests b.
-func Join(a, b Mode) Mode { return lockmgr.Join(a, b) }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/course/labs/labreport"
-	"interleave/txnproto/locking"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // tables returns the lab's tables, or the default one.
@@ -87,14 +87,14 @@ func (l *Lab) briefTable(all []Outcome, decisive []condition) labreport.Table {
 // lockMatrix asks the lock manager which multiple-granularity modes are compatible.
 func lockMatrix() labreport.Table {
 	modes := []struct {
-		mode locking.Mode
+		mode lockmode.Mode
 		name string
 	}{
-		{locking.IS, "intention shared"},
-		{locking.IX, "intention exclusive"},
-		{locking.S, "shared"},
-		{locking.SIX, "shared + intention exclusive"},
-		{locking.X, "exclusive"},
+		{lockmode.IS, "intention shared"},
+		{lockmode.IX, "intention exclusive"},
+		{lockmode.S, "shared"},
+		{lockmode.SIX, "shared + intention exclusive"},
+		{lockmode.X, "exclusive"},
 	}
 	t := labreport.Table{Heads: []string{"lock compatibility"}, Names: 1, Prose: len(modes)}
 	for _, held := range modes {
@@ -102,7 +102,7 @@ func lockMatrix() labreport.Table {
 		row := []labreport.Cell{{Text: held.mode.String() + " (" + held.name + ")"}}
 		for _, requested := range modes {
 			cell := "no"
-			if locking.Compatible(held.mode, requested.mode) {
+			if lockmode.Compatible(held.mode, requested.mode) {
 				cell = "yes"
 			}
 			row = append(row, labreport.Cell{Text: cell})

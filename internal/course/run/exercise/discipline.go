@@ -8,7 +8,7 @@ import (
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
-	"interleave/txnproto/locking"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // Verdict says whether a property holds, and otherwise which step violates it.
@@ -64,7 +64,7 @@ type lockHolder struct {
 	TxnDiscipline
 	rules        granularity
 	redundant    string // its first request for a lock that it has implicitly
-	held         map[string]locking.Mode
+	held         map[string]lockmode.Mode
 	firstRelease string
 	ended        bool
 }
@@ -74,7 +74,7 @@ func checkDiscipline(e *notation.Exercise) *Discipline {
 	d, txns, all := &Discipline{Legal: &Verdict{Holds: true}}, transactions(e), items(e)
 	holders := make([]*lockHolder, len(txns))
 	for i, t := range txns {
-		holders[i] = &lockHolder{TxnDiscipline: TxnDiscipline{t, yes, nil, yes, yes, yes}, rules: rules, held: map[string]locking.Mode{}}
+		holders[i] = &lockHolder{TxnDiscipline: TxnDiscipline{t, yes, nil, yes, yes, yes}, rules: rules, held: map[string]lockmode.Mode{}}
 		if rules.tree != nil {
 			holders[i].Intentions = trace.Ref(yes)
 		} else if rules.undeclared {
@@ -98,7 +98,7 @@ func checkDiscipline(e *notation.Exercise) *Discipline {
 	showsUnlocks := slices.ContainsFunc(e.Steps, func(s notation.Step) bool { return s.Action == notation.Unlock })
 	for _, t := range holders {
 		for _, item := range all {
-			if t.held[item] != locking.None && showsUnlocks {
+			if t.held[item] != lockmode.None && showsUnlocks {
 				t.WellFormed.violate("it never releases its lock on %s", item)
 			}
 		}
@@ -127,7 +127,7 @@ func (t *lockHolder) step(steps []notation.Step, i int, all []string) {
 	if len(s.Items) == 0 {
 		if t.ended = s.Action != notation.Begin; t.ended {
 			for _, item := range all {
-				if t.held[item] != locking.None {
+				if t.held[item] != lockmode.None {
 					t.held[item] = remaining(steps, i, item, t.held[item])
 				}
 			}
@@ -140,10 +140,10 @@ func (t *lockHolder) step(steps []notation.Step, i int, all []string) {
 		t.checkAccess(steps, i)
 	case s.Action == notation.Lock:
 		t.checkRequest(steps, i)
-		if t.held[item] = locking.Join(held, modeOf(s.Mode)); t.held[item] != held && t.firstRelease != "" {
+		if t.held[item] = lockmode.Join(held, modeOf(s.Mode)); t.held[item] != held && t.firstRelease != "" {
 			t.TwoPhase.violate("%s follows %s", cite(steps, i), t.firstRelease)
 		}
-	case held == locking.None:
+	case held == lockmode.None:
 		t.WellFormed.violate("%s finds no lock", cite(steps, i))
 	default:
 		t.held[item], t.firstRelease = remaining(steps, i, item, held), cmp.Or(t.firstRelease, cite(steps, i))
@@ -151,13 +151,13 @@ func (t *lockHolder) step(steps []notation.Step, i int, all []string) {
 		if !t.ended {
 			t.Rigorous.violate("%s releases a lock before the commit", cite(steps, i))
 		}
-		if !t.ended && held == locking.X && t.held[item] != locking.X {
+		if !t.ended && held == lockmode.X && t.held[item] != lockmode.X {
 			t.Strict.violate("%s releases an exclusive lock before the commit", cite(steps, i))
 		}
 	}
 }
 
-func (t *lockHolder) mode(item string) locking.Mode { return t.held[item] }
+func (t *lockHolder) mode(item string) lockmode.Mode { return t.held[item] }
 
 func (t *lockHolder) checkAccess(steps []notation.Step, i int) {
 	switch s := steps[i]; t.rules.cover(t.mode, s).Kind {
@@ -182,7 +182,7 @@ func (t *lockHolder) checkRequest(steps []notation.Step, i int) {
 	item, mode := steps[i].Items[0], modeOf(steps[i].Mode)
 	if missing := t.rules.missingIntention(t.mode, item, mode); missing.Kind != "" {
 		modes := "IS or IX"
-		if intention(mode) == locking.IX {
+		if intention(mode) == lockmode.IX {
 			modes = "IX or SIX"
 		}
 		t.Intentions.violate("%s needs %s on its parent %s", cite(steps, i), modes, missing.Item)
@@ -237,8 +237,8 @@ func (d *Discipline) classify(e *notation.Exercise, rules granularity) {
 func (d *Discipline) accesses(e *notation.Exercise) (ops []schedule.Op) {
 	for _, s := range e.Steps {
 		kind, ok := kinds[s.Action]
-		if mode := implicit(modeOf(s.Mode)); d.fromLocks && s.Action == notation.Lock && mode != locking.None {
-			if kind, ok = schedule.Read, true; mode == locking.X {
+		if mode := implicit(modeOf(s.Mode)); d.fromLocks && s.Action == notation.Lock && mode != lockmode.None {
+			if kind, ok = schedule.Read, true; mode == lockmode.X {
 				kind = schedule.Write
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/schedule/notation"
 	"interleave/internal/course/trace"
-	"interleave/txnproto/locking"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // granularity has the rules of multiple-granularity locking (Gray, Lorie, Putzolu and Traiger 1976), as the
@@ -21,7 +21,7 @@ type granularity struct {
 }
 
 // heldLocks returns the mode in which one transaction has locked an item explicitly.
-type heldLocks func(item string) locking.Mode
+type heldLocks func(item string) lockmode.Mode
 
 func granularityOf(e *notation.Exercise) granularity {
 	intends := slices.ContainsFunc(e.Steps, func(s notation.Step) bool { return strings.Contains(string(s.Mode), "I") })
@@ -29,31 +29,31 @@ func granularityOf(e *notation.Exercise) granularity {
 }
 
 // implicit returns the mode in which a lock on a node locks its descendants.
-func implicit(held locking.Mode) locking.Mode {
+func implicit(held lockmode.Mode) lockmode.Mode {
 	switch {
-	case held == locking.X:
-		return locking.X
-	case covers(held, locking.S):
-		return locking.S
+	case held == lockmode.X:
+		return lockmode.X
+	case covers(held, lockmode.S):
+		return lockmode.S
 	default:
-		return locking.None
+		return lockmode.None
 	}
 }
 
 // intention returns the weakest mode of the parent that allows a lock on a node.
-func intention(mode locking.Mode) locking.Mode {
-	if covers(mode, locking.IX) {
-		return locking.IX
+func intention(mode lockmode.Mode) lockmode.Mode {
+	if covers(mode, lockmode.IX) {
+		return lockmode.IX
 	}
-	return locking.IS
+	return lockmode.IS
 }
 
 // needed returns the mode that a read or a write needs.
-func needed(s notation.Step) locking.Mode {
+func needed(s notation.Step) lockmode.Mode {
 	if s.Action == notation.Write {
-		return locking.X
+		return lockmode.X
 	}
-	return locking.S
+	return lockmode.S
 }
 
 // cover says which lock covers a read or a write. The reason is zero if that is a lock on the item itself.
@@ -74,7 +74,7 @@ func (g granularity) cover(held heldLocks, s notation.Step) trace.Reason {
 }
 
 // missingIntention names the lock on the parent that a lock on item lacks. The reason is zero if it lacks none.
-func (g granularity) missingIntention(held heldLocks, item string, mode locking.Mode) trace.Reason {
+func (g granularity) missingIntention(held heldLocks, item string, mode lockmode.Mode) trace.Reason {
 	if g.tree == nil || g.tree.Parents[item] == "" || covers(held(g.tree.Parents[item]), intention(mode)) {
 		return trace.Reason{}
 	}
@@ -84,7 +84,7 @@ func (g granularity) missingIntention(held heldLocks, item string, mode locking.
 // lockedChild names a lock on a child of item that the lock on item no longer allows. The reason is zero if there is none.
 func (g granularity) lockedChild(held heldLocks, item string) trace.Reason {
 	for _, child := range g.items {
-		if mode := held(child); mode != locking.None && string(g.missingIntention(held, child, mode).Item) == item {
+		if mode := held(child); mode != lockmode.None && string(g.missingIntention(held, child, mode).Item) == item {
 			return trace.Reason{Kind: trace.LockedChild, Item: schedule.Item(child), Mode: mode.String()}
 		}
 	}
@@ -93,13 +93,13 @@ func (g granularity) lockedChild(held heldLocks, item string) trace.Reason {
 
 // conflict describes the lock of another transaction that conflicts with a lock on item, explicitly or through an
 // implicit lock. It returns "" if there is none.
-func (g granularity) conflict(other heldLocks, item string, mode locking.Mode) string {
+func (g granularity) conflict(other heldLocks, item string, mode lockmode.Mode) string {
 	if !grantable(other(item), mode) {
 		return fmt.Sprintf("%v(%s)", other(item), item)
 	}
 	for i := 0; g.tree != nil && i < len(g.items); i++ {
 		switch node, held := g.items[i], other(g.items[i]); {
-		case held == locking.None:
+		case held == lockmode.None:
 		case g.tree.Contains(node, item) && !grantable(implicit(held), mode):
 			return fmt.Sprintf("%v(%s), which locks %s implicitly", held, node, item)
 		case g.tree.Contains(item, node) && !grantable(held, implicit(mode)):
@@ -131,22 +131,22 @@ func withLocks(e *notation.Exercise) (*notation.Exercise, []Needs) {
 	out, g := *e, granularityOf(e)
 	out.Steps = nil
 	var all []Needs
-	held := map[int32]map[string]locking.Mode{}
+	held := map[int32]map[string]lockmode.Mode{}
 	for _, s := range e.Steps {
 		if held[s.Txn] == nil {
-			held[s.Txn] = map[string]locking.Mode{}
+			held[s.Txn] = map[string]lockmode.Mode{}
 		}
 		if mine := held[s.Txn]; s.Action == notation.Read || s.Action == notation.Write {
 			needs := Needs{Access: s.String(), Txn: schedule.Txn(s.Txn), Locks: []NodeLock{}}
-			request := func(node string, mode locking.Mode) {
+			request := func(node string, mode lockmode.Mode) {
 				if !covers(mine[node], mode) {
-					mine[node] = locking.Join(mine[node], mode)
+					mine[node] = lockmode.Join(mine[node], mode)
 					needs.Locks = append(needs.Locks, NodeLock{mine[node].String(), node})
 					lock := notation.Step{Action: notation.Lock, Txn: s.Txn, Mode: notation.Mode(mine[node].String()), Items: []string{node}}
 					out.Steps = append(out.Steps, lock.At(s.Span().From, s.Span().To))
 				}
 			}
-			if g.cover(func(item string) locking.Mode { return mine[item] }, s).Kind == trace.MissingLock {
+			if g.cover(func(item string) lockmode.Mode { return mine[item] }, s).Kind == trace.MissingLock {
 				for _, node := range slices.Backward(e.Hierarchy.Ancestors(s.Items[0])) {
 					request(node, intention(needed(s)))
 				}

@@ -9,14 +9,14 @@ import (
 	"interleave/internal/course/trace"
 	"interleave/internal/engine/lockstate"
 	"interleave/txnproto"
-	"interleave/txnproto/locking"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // lockTable is the part of a 2PL controller that takes explicit requests.
 type lockTable interface {
-	RequestLock(tx *txnproto.Txn, k txnproto.Key, mode locking.Mode) txnproto.Answer
-	WeakenLock(tx *txnproto.Txn, k txnproto.Key, mode locking.Mode)
-	HeldLock(tx *txnproto.Txn, k txnproto.Key) locking.Mode
+	RequestLock(tx *txnproto.Txn, k txnproto.Key, mode lockmode.Mode) txnproto.Answer
+	WeakenLock(tx *txnproto.Txn, k txnproto.Key, mode lockmode.Mode)
+	HeldLock(tx *txnproto.Txn, k txnproto.Key) lockmode.Mode
 	Blockers(tx *txnproto.Txn) []txnproto.TxnID
 	Requests() []txnproto.LockState
 }
@@ -67,7 +67,7 @@ func (r *lockRun) submit(i int, late bool) {
 	s, event := r.exercise.Steps[i], r.step(i, Done)
 	t := r.txn(s)
 	event.Late = late
-	if len(s.Items) > 0 && r.held(t, s.Items[0]) != locking.None {
+	if len(s.Items) > 0 && r.held(t, s.Items[0]) != lockmode.None {
 		event.Held = r.held(t, s.Items[0]).String()
 	}
 	switch {
@@ -98,9 +98,9 @@ func (r *lockRun) submit(i int, late bool) {
 }
 
 func (r *lockRun) locksOf(t *txn) heldLocks {
-	return func(item string) locking.Mode {
+	return func(item string) lockmode.Mode {
 		if !slices.Contains(r.items, item) { // an ancestor that no step names
-			return locking.None
+			return lockmode.None
 		}
 		return r.held(t, item)
 	}
@@ -126,12 +126,14 @@ func (r *lockRun) grantCause(t *txn, event *Step) trace.Reason {
 	}
 }
 
-func (r *lockRun) held(t *txn, item string) locking.Mode { return r.table.HeldLock(&t.tx, r.key(item)) }
+func (r *lockRun) held(t *txn, item string) lockmode.Mode {
+	return r.table.HeldLock(&t.tx, r.key(item))
+}
 
 // release gives up as much of t's lock on an item as step i says, and reports whether that is anything.
 func (r *lockRun) release(t *txn, i int, item string) bool {
 	held := r.held(t, item)
-	if held == locking.None {
+	if held == lockmode.None {
 		return false
 	}
 	keep := remaining(r.exercise.Steps, i, item, held)
@@ -191,7 +193,7 @@ func (r *lockRun) markWounded(blockers []Blocker, from int) {
 // describeBlockers says which of the others hold a lock that conflicts with t's latest request.
 func (r *lockRun) describeBlockers(t *txn, others []*txn) []Blocker {
 	s := r.exercise.Steps[r.request[t.tx.Slot]]
-	wanted := locking.Join(r.held(t, s.Items[0]), modeOf(s.Mode))
+	wanted := lockmode.Join(r.held(t, s.Items[0]), modeOf(s.Mode))
 	var out []Blocker
 	for _, o := range others {
 		b := Blocker{Txn: o.Txn}

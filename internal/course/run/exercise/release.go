@@ -4,24 +4,24 @@ import (
 	"slices"
 
 	"interleave/internal/course/schedule/notation"
-	"interleave/txnproto/locking"
+	"interleave/txnproto/locking/lockmode"
 )
 
-func modeOf(m notation.Mode) locking.Mode {
-	for mode := range locking.NumModes {
+func modeOf(m notation.Mode) lockmode.Mode {
+	for mode := range lockmode.NumModes {
 		if mode.String() == string(m) {
 			return mode
 		}
 	}
-	return locking.None
+	return lockmode.None
 }
 
-func covers(held, wanted locking.Mode) bool { return locking.Join(held, wanted) == held }
+func covers(held, wanted lockmode.Mode) bool { return lockmode.Join(held, wanted) == held }
 
 // grantable reports whether a request is compatible with another transaction's lock. As in textbooks,
 // an update lock admits no new readers.
-func grantable(held, wanted locking.Mode) bool {
-	return locking.Compatible(held, wanted) && (held != locking.U || wanted != locking.S)
+func grantable(held, wanted lockmode.Mode) bool {
+	return lockmode.Compatible(held, wanted) && (held != lockmode.U || wanted != lockmode.S)
 }
 
 // nextUnlock returns the first unlock of an item by step i's transaction after that step, unless the
@@ -38,12 +38,12 @@ func nextUnlock(steps []notation.Step, i int, item string) (notation.Step, bool)
 
 // remaining returns the mode that a transaction keeps on an item after step i, which is an unlock, a
 // downgrade, a commit or an abort.
-func remaining(steps []notation.Step, i int, item string, held locking.Mode) locking.Mode {
+func remaining(steps []notation.Step, i int, item string, held lockmode.Mode) lockmode.Mode {
 	s := steps[i]
 	next, unlocksLater := nextUnlock(steps, i, item)
 	weakened := held
-	if covers(held, locking.S) {
-		weakened = locking.S
+	if covers(held, lockmode.S) {
+		weakened = lockmode.S
 	}
 	switch {
 	case s.Action == notation.Downgrade:
@@ -51,11 +51,11 @@ func remaining(steps []notation.Step, i int, item string, held locking.Mode) loc
 	case s.Action != notation.Unlock && unlocksLater: // c1 u1(A)
 		return held
 	case s.Mode == "":
-		return locking.None
+		return lockmode.None
 	case modeOf(s.Mode) != held: // ru1(x) after rl1(x) wl1(x) leaves the write lock
 		return held
-	case unlocksLater && next.Mode == notation.Shared && held != locking.S: // wu1(x) ru1(x)
+	case unlocksLater && next.Mode == notation.Shared && held != lockmode.S: // wu1(x) ru1(x)
 		return weakened
 	}
-	return locking.None
+	return lockmode.None
 }

@@ -7,6 +7,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/lockmgr"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // Several shards report random wait queues, whose locks gain new holders. Each shard's reports arrive
@@ -36,7 +37,7 @@ func TestDetectorMissesNoCycle(t *testing.T) {
 				if o.txn == w.txn {
 					break
 				}
-				if !lockmgr.Compatible(o.mode, w.mode) {
+				if !lockmode.Compatible(o.mode, w.mode) {
 					m.Txns = append(m.Txns, o.txn)
 				}
 			}
@@ -56,7 +57,7 @@ func TestDetectorMissesNoCycle(t *testing.T) {
 			}
 			holders[k] = append(holders[k], h)
 			for _, w := range queues[k] {
-				if !lockmgr.Compatible(h.mode, w.mode) {
+				if !lockmode.Compatible(h.mode, w.mode) {
 					say(k, w)
 				}
 			}

@@ -1,6 +1,9 @@
 package lockmgr
 
-import "interleave/txnproto"
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/locking/lockmode"
+)
 
 // KeySpace knows which keys are present, and so where the gaps are. A key is present if it has a
 // committed row, or an uncommitted insert or delete. Each gap is locked under the present key at its
@@ -157,4 +160,4 @@ func (ks *KeySpace) inheritGap(t *Txn, k txnproto.Key) {
 	t.keepOnRollback(k, Lock{Gap: S})
 }
 
-func blocksInserts(l Lock) bool { return !Compatible(l.Gap, IX) }
+func blocksInserts(l Lock) bool { return !lockmode.Compatible(l.Gap, IX) }

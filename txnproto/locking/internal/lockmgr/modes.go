@@ -4,22 +4,22 @@ import (
 	"strings"
 
 	"interleave/txnproto"
+	"interleave/txnproto/locking/lockmode"
 )
 
 // Mode is a lock mode.
-type Mode uint8
+type Mode = lockmode.Mode
 
-// The modes of Gray, Lorie, Putzolu and Traiger 1976, and the update mode of Gray and Reuter 1993,
-// ch. 7.8.
+// The modes.
 const (
-	None Mode = iota // no lock
-	IS               // intention shared
-	IX               // intention exclusive; on a gap, insert intention
-	S                // shared
-	SIX              // shared and intention exclusive
-	U                // update: shared, and to be upgraded to X
-	X                // exclusive
-	NumModes
+	None     = lockmode.None
+	IS       = lockmode.IS
+	IX       = lockmode.IX
+	S        = lockmode.S
+	SIX      = lockmode.SIX
+	U        = lockmode.U
+	X        = lockmode.X
+	NumModes = lockmode.NumModes
 )
 
 // WriterShared is Spanner's row lock for a blind write: it conflicts with reads, but not with other
@@ -27,39 +27,17 @@ const (
 // excludes every other row lock.
 const WriterShared = IX
 
-var modeNames = [NumModes]string{"-", "IS", "IX", "S", "SIX", "U", "X"}
-
-// String returns the mode's abbreviation.
-func (m Mode) String() string { return modeNames[m] }
-
-// conflicts is the compatibility matrix, given as the modes that conflict with each mode. It is
-// symmetric: U and S are compatible whichever was granted first.
-var conflicts = [NumModes]modeSet{
-	None: 0,
-	IS:   setOf(X),
-	IX:   setOf(S, SIX, U, X),
-	S:    setOf(IX, SIX, X),
-	SIX:  setOf(IX, S, SIX, U, X),
-	U:    setOf(IX, SIX, U, X),
-	X:    setOf(IS, IX, S, SIX, U, X),
-}
-
-// Compatible reports whether two transactions may hold a and b on the same item.
-func Compatible(a, b Mode) bool { return !conflicts[a].has(b) }
-
-// conversion is the lock conversion matrix: the weakest mode that is at least as strong as both.
-var conversion = [NumModes][NumModes]Mode{
-	None: {None, IS, IX, S, SIX, U, X},
-	IS:   {IS, IS, IX, S, SIX, U, X},
-	IX:   {IX, IX, IX, SIX, SIX, SIX, X},
-	S:    {S, S, SIX, S, SIX, U, X},
-	SIX:  {SIX, SIX, SIX, SIX, SIX, SIX, X},
-	U:    {U, U, SIX, U, SIX, U, X},
-	X:    {X, X, X, X, X, X, X},
-}
-
-// Join returns the mode to which a holder of a upgrades when it requests b.
-func Join(a, b Mode) Mode { return conversion[a][b] }
+// conflicts has, for each mode, the modes that conflict with it.
+var conflicts = func() (sets [NumModes]modeSet) {
+	for a := range NumModes {
+		for b := range NumModes {
+			if !lockmode.Compatible(a, b) {
+				sets[a] |= setOf(b)
+			}
+		}
+	}
+	return sets
+}()
 
 // Lock is a pair of modes on one key: one for the row, and one for the gap between the preceding
 // key and this one. The zero value is no lock.
@@ -70,8 +48,8 @@ type Lock struct {
 // Conflict reports whether a and b are incompatible on the row or on the gap.
 func Conflict(a, b Lock) bool { return conflicts[a.Row].has(b.Row) || conflicts[a.Gap].has(b.Gap) }
 
-// JoinLocks applies Join to the row and to the gap.
-func JoinLocks(a, b Lock) Lock { return Lock{Join(a.Row, b.Row), Join(a.Gap, b.Gap)} }
+// JoinLocks applies [lockmode.Join] to the row and to the gap.
+func JoinLocks(a, b Lock) Lock { return Lock{lockmode.Join(a.Row, b.Row), lockmode.Join(a.Gap, b.Gap)} }
 
 // Covers reports whether held is at least as strong as want.
 func Covers(held, want Lock) bool { return JoinLocks(held, want) == held }
