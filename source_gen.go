@@ -146,6 +146,7 @@ import "embed"
 //go:embed internal/render/ranktext/*[^_]????.go internal/render/ranktext/*[^t].go
 //go:embed internal/render/runtext/*[^_]????.go internal/render/runtext/*[^t].go
 //go:embed internal/render/safecsv/*[^_]????.go internal/render/safecsv/*[^t].go
+//go:embed internal/render/schedulesvg/*[^_]????.go internal/render/schedulesvg/*[^t].go
 //go:embed internal/render/senstext/*[^_]????.go internal/render/senstext/*[^t].go
 //go:embed internal/render/sequence/*[^_]????.go internal/render/sequence/*[^t].go internal/render/sequence/text.go
 //go:embed internal/render/seriesstyle/*[^_]????.go internal/render/seriesstyle/*[^t].go
@@ -219,6 +220,7 @@ import "embed"
 //go:embed txnproto/locking/internal/innodb/*[^_]????.go txnproto/locking/internal/innodb/*[^t].go
 //go:embed txnproto/locking/internal/lockmgr/*[^_]????.go txnproto/locking/internal/lockmgr/*[^t].go
 //go:embed txnproto/locking/internal/postgres/*[^_]????.go txnproto/locking/internal/postgres/*[^t].go
+//go:embed txnproto/locking/lockmode/*[^_]????.go txnproto/locking/lockmode/*[^t].go
 //go:embed txnproto/maat/*[^_]????.go txnproto/maat/*[^t].go txnproto/maat/maat.go
 //go:embed txnproto/none/*[^t].go
 //go:embed txnproto/optimistic/*[^_]????.go txnproto/optimistic/*[^t].go

@@ -104,18 +104,6 @@ func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, e
 // it is rejected. The canonical forms have a transaction number: let1(A=A-50), let1(t=r(A)) and display1(A).
 func Parse(text string) (*Schedule, error) { return schedule.Parse(text) }
 
-// RunTimelineSVG returns an executed schedule as a picture: one lane a transaction,
-// a column for each step, and a shaded bar for as long as a transaction waits. A long
-// one goes on in further bands.
-func RunTimelineSVG(title string, marks []RunMark) string {
-	return schedule.RunTimelineSVG(title, marks)
-}
-
-// NamedTimelineSVG is RunTimelineSVG with other names for the lanes; about says what it shows.
-func NamedTimelineSVG(title, about string, name func(Txn) string, marks []RunMark) string {
-	return schedule.NamedTimelineSVG(title, about, name, marks)
-}
-
 // JoinTxns returns the names of transactions with sep between them: T1 → T2 → T1.
 func JoinTxns(txns []Txn, sep string) string { return schedule.JoinTxns(txns, sep) }
 
@@ -127,16 +115,6 @@ func CompareItems(a, b Item) int { return schedule.CompareItems(a, b) }
 // in the transaction's own column: r(x) for r1(x), commit for c1. Text that is no
 // operation of t comes back as it is.
 func ShortName(op string, t Txn) string { return schedule.ShortName(op, t) }
-
-// TimelineSVG returns the schedule as a picture: one lane a transaction, its
-// operations as boxes in the order of the schedule, numbered by step, with their times
-// when it has them. A long schedule continues in further bands.
-func TimelineSVG(s *Schedule) string { return schedule.TimelineSVG(s) }
-
-// TraceTimestampOrder runs s through basic timestamp ordering, with or without the Thomas write rule.
-func TraceTimestampOrder(s *Schedule, thomas bool) *TimestampTrace {
-	return schedule.TraceTimestampOrder(s, thomas)
-}
 
 // New makes a schedule of operations, such as those a protocol has executed.
 // The error is an *OpError: an operation of a transaction that has ended, a begin
@@ -270,9 +248,6 @@ type Graph = schedule.Graph
 
 // Orders are serial orders equivalent to a schedule.
 type Orders = schedule.Orders
-
-// RunMark is one step of an executed schedule, as RunTimelineSVG shows it.
-type RunMark = schedule.RunMark
 
 // Bounds on a schedule. What lies beyond them is no textbook case, and is refused
 // by [New] and [Parse] with the bound in the error.

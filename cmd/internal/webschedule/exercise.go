@@ -45,7 +45,7 @@ func (in *exerciseInput) run(s settings) (*Result, error) {
 		if d.Class != nil {
 			result.Precedence = precedenceGraph(d.Class)
 			result.Precedence.GrowsWithSteps = false // Its schedule lacks the lock requests, which are steps too.
-			result.diagrams = []diagram{{"precedence.svg", "The precedence graph", d.Class.GraphSVG}}
+			result.diagrams = []diagram{{"precedence.svg", "The precedence graph", precedenceSVG(d.Class)}}
 		}
 	}
 	if !answer.Exercise().Unordered {

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
 	"interleave/internal/engine/execmode"
+	"interleave/internal/render/schedulesvg"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 )
@@ -62,8 +63,8 @@ func (in *scheduleInput) run(s settings) (*Result, error) {
 		Precedence: precedenceGraph(class),
 		Details:    classTables(class),
 		diagrams: []diagram{
-			{"timeline.svg", "The schedule as written", func() string { return schedule.TimelineSVG(in.parsed.Schedule) }},
-			{"precedence.svg", "Its precedence graph", class.GraphSVG},
+			{"timeline.svg", "The schedule as written", func() string { return schedulesvg.Timeline(in.parsed.Schedule) }},
+			{"precedence.svg", "Its precedence graph", precedenceSVG(class)},
 		},
 	}
 	x, err := in.parsed.Run(s.protocol, s.options())
@@ -205,9 +206,13 @@ func (r *Result) addDiagrams(protocol string, timeline func() string, waits *sch
 		r.diagrams = append(r.diagrams, diagram{protocol + "-timeline.svg", "The execution under " + protocolName(protocol), timeline})
 	}
 	if executed != nil {
-		r.diagrams = append(r.diagrams, diagram{protocol + "-precedence.svg", "The precedence graph of the execution", executed.GraphSVG})
+		r.diagrams = append(r.diagrams, diagram{protocol + "-precedence.svg", "The precedence graph of the execution", precedenceSVG(executed)})
 	}
 	if waits != nil && len(waits.Edges) > 0 {
-		r.diagrams = append(r.diagrams, diagram{protocol + "-waits.svg", "The waits-for graph", waits.SVG})
+		r.diagrams = append(r.diagrams, diagram{protocol + "-waits.svg", "The waits-for graph", func() string { return schedulesvg.WaitsFor(waits) }})
 	}
+}
+
+func precedenceSVG(c *schedule.Classification) func() string {
+	return func() string { return schedulesvg.Precedence(c) }
 }

@@ -5,6 +5,7 @@ import (
 	"interleave/internal/course"
 	"interleave/internal/course/run/exercise"
 	"interleave/internal/course/schedule"
+	"interleave/internal/render/schedulesvg"
 )
 
 // A Diagram is drawn only on request. DOT is nil unless it is a graph.
@@ -14,15 +15,15 @@ type Diagram struct {
 }
 
 func precedenceOf(prefix string, c *schedule.Classification) Diagram {
-	return Diagram{prefix + "precedence", c.GraphSVG, c.GraphDOT}
+	return Diagram{prefix + "precedence", func() string { return schedulesvg.Precedence(c) }, c.GraphDOT}
 }
 
 func waitsOf(protocol string, w *schedule.WaitsFor) Diagram {
-	return Diagram{protocol + "-waits", w.SVG, w.DOT}
+	return Diagram{protocol + "-waits", func() string { return schedulesvg.WaitsFor(w) }, w.DOT}
 }
 
 func timelineOf(s *schedule.Schedule) Diagram {
-	return Diagram{Name: "timeline", SVG: func() string { return schedule.TimelineSVG(s) }}
+	return Diagram{Name: "timeline", SVG: func() string { return schedulesvg.Timeline(s) }}
 }
 
 // Diagrams returns every diagram of a schedule or an exercise: those of the input as it is written, and those of each run.

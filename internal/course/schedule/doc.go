@@ -3,8 +3,11 @@
 // timestamps, and which anomalies they show.
 //
 //	text ──Parse──▶ Schedule ──Classify──▶ Classification ──▶ Report, JSON
-//	                    │                        └──────────▶ GraphDOT, GraphSVG
-//	                    └───────────────────────────────────▶ TimelineSVG
+//	                                             └──────────▶ GraphDOT
+//
+//	s, err := schedule.Parse("r1(x) w2(x) w1(x) c1 c2")
+//	c := schedule.Classify(s, schedule.Options{})
+//	fmt.Println(c.Finding(schedule.ViewSerializable).Holds)
 //
 // A [Schedule] is a list of operations in the order in which they happened. The
 // same list may serve as programs to be run: [Schedule.Of] gives one transaction's

@@ -21,17 +21,17 @@ func (g *Graph) dot(name, title string) string {
 	for i := range g.Edges {
 		e := &g.Edges[i]
 		color := ""
-		if g.onCycle(e) {
+		if g.OnCycle(e) {
 			color = ", color=\"#b3261e\", fontcolor=\"#b3261e\""
 		}
-		fmt.Fprintf(&b, "  %v -> %v [label=\"%s\"%s];\n", e.From, e.To, strings.Join(e.labels(), "\\n"), color)
+		fmt.Fprintf(&b, "  %v -> %v [label=\"%s\"%s];\n", e.From, e.To, strings.Join(e.Labels(), "\\n"), color)
 	}
 	b.WriteString("}\n")
 	return b.String()
 }
 
-// onCycle reports whether the edge is one of the shortest cycle.
-func (g *Graph) onCycle(e *Edge) bool {
+// OnCycle reports whether the edge is one of the shortest cycle.
+func (g *Graph) OnCycle(e *Edge) bool {
 	for i := 1; i < len(g.Cycle); i++ {
 		if g.Cycle[i-1] == e.From && g.Cycle[i] == e.To {
 			return true

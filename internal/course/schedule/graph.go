@@ -77,8 +77,8 @@ func (g *Graph) Edge(from, to Txn) *Edge {
 	return nil
 }
 
-// labels are an edge's conflicts in short: "x rw, ww".
-func (e *Edge) labels() []string {
+// Labels returns the conflicts of an edge in short, such as "x rw, ww".
+func (e *Edge) Labels() []string {
 	if e.text != nil {
 		return e.text
 	}

@@ -23,12 +23,12 @@ type WaitsFor struct {
 // NewWaitsFor returns the graph of the given edges.
 func NewWaitsFor(edges []WaitEdge) WaitsFor {
 	w := WaitsFor{Edges: slices.Clone(edges)}
-	w.Cycle = w.graph().Cycle
+	w.Cycle = w.Graph().Cycle
 	return w
 }
 
-// graph is w in the form that is drawn.
-func (w *WaitsFor) graph() *Graph {
+// Graph returns w in the form that is drawn.
+func (w *WaitsFor) Graph() *Graph {
 	g := &Graph{}
 	for _, e := range w.Edges {
 		g.Txns = append(g.Txns, e.From, e.To)
@@ -52,12 +52,8 @@ func (w *WaitsFor) graph() *Graph {
 	return g
 }
 
-// SVG returns the graph as a picture: an arrow from who waits to who is waited for,
-// with what for, a shortest cycle in red.
-func (w *WaitsFor) SVG() string { return drawGraph(w.graph(), "Waits-for graph") }
-
 // DOT returns the graph in Graphviz's language.
-func (w *WaitsFor) DOT() string { return w.graph().dot("waits_for", "Waits-for graph") }
+func (w *WaitsFor) DOT() string { return w.Graph().dot("waits_for", "Waits-for graph") }
 
 // String returns the edges in words: T1 waits for T2 on x.
 func (w *WaitsFor) String() string {

@@ -9,14 +9,15 @@ import (
 
 	"interleave/internal/course/schedule"
 	"interleave/internal/course/trace"
+	"interleave/internal/render/schedulesvg"
 )
 
 // TimelineSVG draws the steps with the waits shaded. A lane's name has its timestamp, if one is given.
 func TimelineSVG(protocol string, steps []trace.Step, timestamps []schedule.Timestamp) string {
-	var marks []schedule.RunMark
+	var marks []schedulesvg.Mark
 	for i := range steps {
 		if s := &steps[i]; !s.ImplicitBegin() && s.Decision != trace.Deferred && s.Decision != trace.NotRun {
-			marks = append(marks, schedule.RunMark{
+			marks = append(marks, schedulesvg.Mark{
 				Txn: s.Txn, Text: s.Op.Short, Style: colour(s), Waiting: s.Decision == trace.Blocked && !s.Reason.OnlyWounds(),
 				Caption: caption(s), Label: strings.TrimSpace(s.Label + " " + s.Time),
 			})
@@ -27,7 +28,7 @@ func TimelineSVG(protocol string, steps []trace.Step, timestamps []schedule.Time
 		names[ts.Txn] = fmt.Sprintf("%v (TS %d)", ts.Txn, ts.Value)
 	}
 	name := func(t schedule.Txn) string { return cmp.Or(names[t], t.String()) }
-	return schedule.NamedTimelineSVG("Execution under "+protocol, "one lane per transaction, time from left to right, waits shaded", name, marks)
+	return schedulesvg.Execution("Execution under "+protocol, name, marks)
 }
 
 // colour is the kind of operation whose colours the step has.

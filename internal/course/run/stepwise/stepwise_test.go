@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/course/schedule"
+	"interleave/internal/render/schedulesvg"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
@@ -105,7 +106,7 @@ func TestScheduleTwice(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if a.Report() != b.Report() || a.TimelineSVG() != b.TimelineSVG() || a.Waits.SVG() != b.Waits.SVG() {
+				if a.Report() != b.Report() || a.TimelineSVG() != b.TimelineSVG() || schedulesvg.WaitsFor(&a.Waits) != schedulesvg.WaitsFor(&b.Waits) {
 					t.Errorf("%s: %s: two runs differ:\n%s\n%s", p.Name, text, a.Report(), b.Report())
 				}
 				if !a.Kept || a.Stuck {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/course/schedule"
+	"interleave/internal/render/schedulesvg"
 )
 
 // Declared timestamps have the effect of beginning the transactions in their order.
@@ -65,7 +66,7 @@ func TestTimelineShowsTimestamps(t *testing.T) {
 			t.Errorf("the timeline lacks %q", want)
 		}
 	}
-	if r.Transactions[0].Timestamp != 9 || r.Transactions[1].Timestamp != 8 || !strings.Contains(schedule.TimelineSVG(s), "T2 (TS 8)") {
+	if r.Transactions[0].Timestamp != 9 || r.Transactions[1].Timestamp != 8 || !strings.Contains(schedulesvg.Timeline(s), "T2 (TS 8)") {
 		t.Errorf("%+v", r.Transactions)
 	}
 }

@@ -1,9 +1,11 @@
-package schedule
+// Package schedulesvg draws textbook schedules, their executions, and their precedence and waits-for graphs.
+package schedulesvg
 
 import (
 	"fmt"
 	"math"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/render/diagram"
 	"interleave/reports/draw"
 )
@@ -52,12 +54,14 @@ func (a area) union(b area) area {
 	return area{min(a.x1, b.x1), min(a.y1, b.y1), max(a.x2, b.x2), max(a.y2, b.y2)}
 }
 
-// GraphSVG returns the precedence graph as a picture: the transactions on a circle in
-// order of their numbers, an arrow for each edge with its items and kinds, the
-// shortest cycle in red.
-func (c *Classification) GraphSVG() string { return drawGraph(&c.Graph, "Precedence graph") }
+// Precedence draws a precedence graph. The transactions stand on a circle in the order of their numbers, each edge is an
+// arrow with its items and kinds, and the shortest cycle is red.
+func Precedence(c *schedule.Classification) string { return drawGraph(&c.Graph, "Precedence graph") }
 
-func drawGraph(g *Graph, title string) string {
+// WaitsFor draws an arrow from each waiter to its blocker, with the item in conflict. A shortest cycle is red.
+func WaitsFor(w *schedule.WaitsFor) string { return drawGraph(w.Graph(), "Waits-for graph") }
+
+func drawGraph(g *schedule.Graph, title string) string {
 	p := &graphPicture{g: g, title: title, at: circle(len(g.Txns), radiusFor(g))}
 	for _, n := range p.at {
 		p.taken = append(p.taken, around(n, 2*nodeRadius, 2*nodeRadius))
@@ -75,7 +79,7 @@ func drawGraph(g *Graph, title string) string {
 }
 
 // radiusFor gives every node of the circle room for its neighbours' labels.
-func radiusFor(g *Graph) float64 {
+func radiusFor(g *schedule.Graph) float64 {
 	widest := 40.0
 	for i := range g.Edges {
 		for _, l := range shortLabels(&g.Edges[i]) {
@@ -88,8 +92,8 @@ func radiusFor(g *Graph) float64 {
 }
 
 // shortLabels are an edge's labels, the rest counted when there are many.
-func shortLabels(e *Edge) []string {
-	l := e.labels()
+func shortLabels(e *schedule.Edge) []string {
+	l := e.Labels()
 	if len(l) > maxLabel {
 		l = append(l[:maxLabel-1:maxLabel-1], fmt.Sprintf("and %d more", len(l)-maxLabel+1))
 	}
@@ -144,7 +148,7 @@ func (z bezier) at(t float64) point {
 }
 
 type graphPicture struct {
-	g      *Graph
+	g      *schedule.Graph
 	title  string
 	at     []point
 	curves []bezier
@@ -153,7 +157,7 @@ type graphPicture struct {
 }
 
 // curve bends an edge to the left of its way, so that two opposite edges part.
-func (p *graphPicture) curve(e *Edge) bezier {
+func (p *graphPicture) curve(e *schedule.Edge) bezier {
 	from, to := p.place(e.From), p.place(e.To)
 	d := to.minus(from)
 	bend := float64(d.length() * 0.10)
@@ -169,7 +173,7 @@ func (p *graphPicture) curve(e *Edge) bezier {
 	}
 }
 
-func (p *graphPicture) place(t Txn) point {
+func (p *graphPicture) place(t schedule.Txn) point {
 	for i, u := range p.g.Txns {
 		if u == t {
 			return p.at[i]
@@ -236,7 +240,7 @@ func (p *graphPicture) svg() string {
 	var c draw.Canvas
 	diagram.HeadingFont.Centre(&c, diagram.Ink, width/2, graphPad+2, p.title)
 	c.Place(p.shapes(), graphPad-all.x1, graphPad+graphTitle-all.y1)
-	return c.PlainSVG(width, height, p.title+" of "+JoinTxns(p.g.Txns, ", "))
+	return c.PlainSVG(width, height, p.title+" of "+schedule.JoinTxns(p.g.Txns, ", "))
 }
 
 // shapes draws the edges, their labels and the nodes around the origin.
@@ -266,7 +270,7 @@ func (p *graphPicture) shapes() *draw.Canvas {
 
 // edgeStyle returns the colour and line class of edge i: thick and red on the cycle.
 func (p *graphPicture) edgeStyle(i int) (colour, class string) {
-	if p.g.onCycle(&p.g.Edges[i]) {
+	if p.g.OnCycle(&p.g.Edges[i]) {
 		return diagram.Red, "line"
 	}
 	return diagram.Ink, "spread"

@@ -1,16 +1,17 @@
-package schedule
+package schedulesvg
 
 import (
 	"encoding/xml"
 	"errors"
-	"fmt"
 	"io"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/testutil/suite"
 )
 
@@ -20,9 +21,9 @@ import (
 func TestPictures(t *testing.T) {
 	r := rand.New(rand.NewPCG(15, 16))
 	for range suite.Choose(t, 100, 300) {
-		s := random(r, mix{txns: 7, items: 5, ops: 8, scans: true, updates: true, savepoints: true, begins: true, aborts: true, decorated: true})
-		c := Classify(s, Options{MaxOrders: 1})
-		graph, lanes := c.GraphSVG(), TimelineSVG(s)
+		s := randomSchedule(t, r)
+		c := schedule.Classify(s, schedule.Options{MaxOrders: 1})
+		graph, lanes := Precedence(c), Timeline(s)
 		g := elements(t, graph)
 		// An arrow is a shaft and a head; a label's backing is a box besides the frame's.
 		if g["circle"] != len(c.Graph.Txns) || g["path"] != 2*len(c.Graph.Edges) || g["rect"] != 1+len(c.Graph.Edges) {
@@ -32,7 +33,7 @@ func TestPictures(t *testing.T) {
 		if line["rect"] < 1+2*len(s.Ops) || line["text"] < 2*len(s.Ops) {
 			t.Fatalf("%v: %d operations drawn as %v", s, len(s.Ops), line)
 		}
-		if again := Classify(s, Options{}); lanes != TimelineSVG(s) || graph != again.GraphSVG() {
+		if again := schedule.Classify(s, schedule.Options{}); lanes != Timeline(s) || graph != Precedence(again) {
 			t.Fatalf("%v: two pictures of it differ", s)
 		}
 	}
@@ -111,39 +112,22 @@ func TestTurn(t *testing.T) {
 	}
 }
 
-// TestViewSearchBound: twenty transactions without a view equivalent order are searched
-// to the end.
-func TestViewSearchBound(t *testing.T) {
-	var b strings.Builder
-	b.WriteString("r1(x) w2(x) w2(y) r1(y) ")
-	for i := 3; i <= MaxViewTxns; i++ {
-		fmt.Fprintf(&b, "r%d(z%d) w%d(z%d) ", i, i, i, i)
-	}
-	s, err := Parse(b.String())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if v := Classify(s, Options{}).Finding(ViewSerializable); v.Holds != No {
-		t.Errorf("got %v", v)
-	}
-}
-
 // TestRunTimeline: the picture of an executed schedule is well-formed, lies in its
 // frame, and has a box and a shade for each step and each wait.
 func TestRunTimeline(t *testing.T) {
 	r := rand.New(rand.NewPCG(17, 18))
 	for range 200 {
-		var marks []RunMark
+		var marks []Mark
 		waits := 0
 		for i := range 1 + r.IntN(40) {
-			m := RunMark{Txn: Txn(r.IntN(5)), Text: "w(x=x+1)", Style: Write, Label: strconv.Itoa(i)}
+			m := Mark{Txn: schedule.Txn(r.IntN(5)), Text: "w(x=x+1)", Style: schedule.Write, Label: strconv.Itoa(i)}
 			if r.IntN(4) == 0 {
 				m.Waiting, m.Caption = true, "waits for T3 over x"
 				waits++
 			}
 			marks = append(marks, m)
 		}
-		svg := RunTimelineSVG("Run under 2pl", marks)
+		svg := Execution("Run under 2pl", schedule.Txn.String, marks)
 		if got := elements(t, svg); got["rect"] < 1+2*len(marks)+waits || got["text"] < 2*len(marks) {
 			t.Fatalf("%d steps with %d waits drawn as %v", len(marks), waits, got)
 		}
@@ -154,21 +138,48 @@ func TestRunTimeline(t *testing.T) {
 // one has none.
 func TestWaitsFor(t *testing.T) {
 	const red = "#b3261e"
-	w := NewWaitsFor([]WaitEdge{{1, 2, "x"}, {2, 3, "y"}, {3, 1, "z"}, {4, 1, "z"}, {1, 2, "q"}})
-	if got := JoinTxns(w.Cycle, " "); got != "T1 T2 T3 T1" {
+	w := schedule.NewWaitsFor([]schedule.WaitEdge{{From: 1, To: 2, Over: "x"}, {From: 2, To: 3, Over: "y"}, {From: 3, To: 1, Over: "z"}, {From: 4, To: 1, Over: "z"}, {From: 1, To: 2, Over: "q"}})
+	if got := schedule.JoinTxns(w.Cycle, " "); got != "T1 T2 T3 T1" {
 		t.Errorf("cycle %s", got)
 	}
-	svg, dot := w.SVG(), w.DOT()
+	svg, dot := WaitsFor(&w), w.DOT()
 	if got := elements(t, svg); got["circle"] != 4 || got["path"] != 8 || strings.Count(svg, red) != 3*3+1 {
 		t.Errorf("drawn as %v with %d red parts", got, strings.Count(svg, red))
 	}
 	if !strings.Contains(dot, `T1 -> T2 [label="x\nq", color=`) || !strings.Contains(dot, `T4 -> T1 [label="z"];`) {
 		t.Errorf("%s", dot)
 	}
-	none := NewWaitsFor([]WaitEdge{{1, 2, "x"}, {2, 3, "y"}})
-	if len(none.Cycle) != 0 || strings.Contains(none.SVG(), red) {
+	none := schedule.NewWaitsFor([]schedule.WaitEdge{{From: 1, To: 2, Over: "x"}, {From: 2, To: 3, Over: "y"}})
+	if len(none.Cycle) != 0 || strings.Contains(WaitsFor(&none), red) {
 		t.Errorf("cycle %v", none.Cycle)
 	}
-	empty := WaitsFor{}
-	elements(t, empty.SVG())
+	empty := schedule.WaitsFor{}
+	elements(t, WaitsFor(&empty))
+}
+
+// randomSchedule interleaves up to seven transactions, which have every kind of operation.
+func randomSchedule(t *testing.T, r *rand.Rand) *schedule.Schedule {
+	t.Helper()
+	accesses := []string{"r#(x)", "r#(y)", "r#(k10)", "w#(x)", "w#(z=12345)", "w#(k9)", "u#(y)", "r#[k9..k10]", "i#(k9)", "d#(k10)", "s#(p) rb#(p)"}
+	var programs [][]string
+	for txn := range 1 + r.IntN(7) {
+		program := []string{"b#"}[:r.IntN(2)]
+		for range 1 + r.IntN(8) {
+			program = append(program, accesses[r.IntN(len(accesses))])
+		}
+		program = append(program, []string{"c#", "a#", ""}[r.IntN(3)])
+		programs = append(programs, strings.Fields(strings.ReplaceAll(strings.Join(program, " "), "#", strconv.Itoa(txn+1))))
+	}
+	var ops []string
+	for len(programs) > 0 {
+		i := r.IntN(len(programs))
+		ops = append(ops, programs[i][0])
+		programs[i] = programs[i][1:]
+		programs = slices.DeleteFunc(programs, func(p []string) bool { return len(p) == 0 })
+	}
+	s, err := schedule.Parse(strings.Join(ops, " "))
+	if err != nil {
+		t.Fatalf("%s: %v", ops, err)
+	}
+	return s
 }

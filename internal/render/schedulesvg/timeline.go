@@ -1,30 +1,31 @@
-package schedule
+package schedulesvg
 
 import (
 	"fmt"
 	"time"
 
+	"interleave/internal/course/schedule"
 	"interleave/internal/render/diagram"
 )
 
-// TimelineSVG draws the schedule with one lane per transaction. Operations are numbered boxes, with
+// Timeline draws the schedule with one lane per transaction. Operations are numbered boxes, with
 // their times if the schedule has times. A long schedule continues in further bands.
-func TimelineSVG(s *Schedule) string {
+func Timeline(s *schedule.Schedule) string {
 	plan := diagram.Plan{Title: "Schedule", About: "one lane per transaction, time from left to right"}
 	if s.Name != "" {
 		plan.Title += " " + s.Name
 	}
 	plan.Name = func(l diagram.Lane) string {
 		if s.Timestamps == nil {
-			return Txn(l).String()
+			return schedule.Txn(l).String()
 		}
-		return fmt.Sprintf("%v (TS %d)", Txn(l), s.Timestamp(Txn(l)))
+		return fmt.Sprintf("%v (TS %d)", schedule.Txn(l), s.Timestamp(schedule.Txn(l)))
 	}
 	for _, t := range s.Timestamps {
 		plan.LongNames = append(plan.LongNames, plan.Name(diagram.Lane(t.Txn)))
 	}
 	for i, op := range s.Ops {
-		m := diagram.Mark{Lane: diagram.Lane(op.Txn), Text: short(op), Style: boxStyle(op.Kind)}
+		m := diagram.Mark{Lane: diagram.Lane(op.Txn), Text: schedule.ShortName(op.String(), op.Txn), Style: boxStyle(op.Kind)}
 		if s.Timed && (i == 0 || s.Ops[i-1].At != op.At) {
 			m.Label = time.Duration(op.At).String()
 		}
@@ -33,46 +34,42 @@ func TimelineSVG(s *Schedule) string {
 	return plan.SVG()
 }
 
-// RunMark is one step of an executed schedule, as RunTimelineSVG shows it.
-type RunMark struct {
-	Txn  Txn
+// Mark is one step of an executed schedule.
+type Mark struct {
+	Txn  schedule.Txn
 	Text string // in the box
 	// Style colours the box as an operation of that kind.
-	Style Kind
+	Style schedule.Kind
 	// Waiting is set if the operation waits until the next mark of its transaction, or for ever if there is none.
 	Waiting bool
 	Label   string // above the box: the operation's position, or its time
 	Caption string // below the box: whom it waits for, what it read, or why it was aborted
 }
 
-// RunTimelineSVG draws an executed schedule with one lane per transaction, a column for each step, and a
-// shaded bar for each wait. A long schedule continues in further bands.
-func RunTimelineSVG(title string, marks []RunMark) string {
-	return NamedTimelineSVG(title, "one lane per transaction, time from left to right, waits shaded", Txn.String, marks)
-}
-
-// NamedTimelineSVG is RunTimelineSVG with other names for the lanes; about says what it shows.
-func NamedTimelineSVG(title, about string, name func(Txn) string, marks []RunMark) string {
+// Execution draws an executed schedule with one lane per transaction, a column for each step, and a shaded bar for each
+// wait. A long schedule continues in further bands.
+func Execution(title string, name func(schedule.Txn) string, marks []Mark) string {
+	const about = "one lane per transaction, time from left to right, waits shaded"
 	all := make([]diagram.Mark, len(marks))
 	for i, m := range marks {
 		all[i] = diagram.Mark{Lane: diagram.Lane(m.Txn), Text: m.Text, Style: boxStyle(m.Style), Waiting: m.Waiting, Label: m.Label, Caption: m.Caption}
 	}
-	return diagram.Run(title, about, func(l diagram.Lane) string { return name(Txn(l)) }, all)
+	return diagram.Run(title, about, func(l diagram.Lane) string { return name(schedule.Txn(l)) }, all)
 }
 
-func boxStyle(k Kind) diagram.Style {
+func boxStyle(k schedule.Kind) diagram.Style {
 	switch k {
-	case Read, Scan:
+	case schedule.Read, schedule.Scan:
 		return diagram.Read
-	case Write, Insert, Delete:
+	case schedule.Write, schedule.Insert, schedule.Delete:
 		return diagram.Write
-	case Commit:
+	case schedule.Commit:
 		return diagram.Commit
-	case Abort, RollbackTo:
+	case schedule.Abort, schedule.RollbackTo:
 		return diagram.Abort
-	case Begin, Savepoint, Release, Compute:
+	case schedule.Begin, schedule.Savepoint, schedule.Release, schedule.Compute:
 		return diagram.Neutral
 	default:
-		panic(fmt.Sprintf("schedule: unknown kind %d", k))
+		panic(fmt.Sprintf("schedulesvg: unknown kind %d", k))
 	}
 }
