@@ -91,6 +91,8 @@ type LoadLimit struct {
 	Confirmed bool              `json:"confirmed"`          // whether the load was confirmed on fresh seeds
 	Figures   []SeedFigure      `json:"figures,omitempty"`  // the metrics of the condition on those seeds
 	Commands  []string          `json:"commands,omitempty"` // the commands that repeat the runs at the load
+	// TooHighCommands are the commands that repeat the runs at the load that is too high. They are set since version 0.12.
+	TooHighCommands []string `json:"too_high_commands,omitempty"`
 }
 
 // SetUnmeasured records the commands of the runs that the same measurement lacks, and calls MissOthers. It is part of the

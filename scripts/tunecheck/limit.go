@@ -32,7 +32,7 @@ func checkLimit(d drawer) []string {
 
 	asked := append(slices.Clone(base), start)
 	s := specOf(asked...)
-	search := must(loadsearch.NewLimits(s, must(s.Expand()), condition))[0]
+	search := must(loadsearch.NewLimits(must(s.Expand()), condition))[0]
 	must(0, loadsearch.Run(search.Searches(), simulateAll))
 	limit := search.Outcome()
 

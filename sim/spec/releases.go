@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -188,6 +189,11 @@ func changedSince(version string) (all []formerDefault) {
 		all = slices.Concat(all, r.defaults, r.rules)
 	}
 	return all
+}
+
+// DefaultsChangedSince reports whether a default of the given release is no longer one.
+func DefaultsChangedSince(version string) bool {
+	return slices.ContainsFunc(releases, func(r release) bool { return r.defaults != nil && semver.Compare(r.version, version) >= 0 })
 }
 
 // formerStart is the fixed value that the SQL clock had before it became a setting.

@@ -24,9 +24,6 @@ type cell struct {
 
 // testbedCells returns the cells of the spec's sweep and of its named rows.
 func (s *Spec) testbedCells(file *testbed.File) (cells []*cell, _ error) {
-	if !s.ConvertsEachRow() {
-		return []*cell{{flags: maps.Clone(s.given)}}, nil
-	}
 	rows, err := s.given.parseRows()
 	if err != nil {
 		return nil, err

@@ -2,11 +2,9 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"html"
 	"math/rand/v2"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,7 +19,6 @@ import (
 	"interleave/reports"
 	runresult "interleave/reports/result"
 	"interleave/sim"
-	"interleave/sim/spec"
 )
 
 // outputs has what simulate report makes of some results.
@@ -299,25 +296,5 @@ func TestStarvedClassesOmitNoProtocol(t *testing.T) {
 	got := stdoutOf(t, strings.Fields(skewed+"--protocol occ,2pl-nowait --classes s:99:ops=2;l:1:ops=40 --max-attempts 5 --duration 3s")...)
 	if !regexp.MustCompile(`worst first:\n  occ +l \d+%.*\n  2pl-nowait +l \d+%`).MatchString(got) {
 		t.Error(got)
-	}
-}
-
-// Release 0.9 found a load at which most requests may be given up. Its search lacks the runs that today's rules ask for.
-func TestStoredSearchKeepsItsRules(t *testing.T) {
-	former := func(ctx context.Context, run spec.Run, o sim.Options) (*reports.Result, error) {
-		r, err := sim.Run(ctx, run, o)
-		if err != nil {
-			return nil, err
-		}
-		r.Version = "0.9.0"
-		return r.WithFormerOutcome(), nil
-	}
-	dir := filepath.Join(t.TempDir(), "limits")
-	args := strings.Fields(skewed + "--protocol occ --max-attempts 3 --until p99>30ms --requests 300")
-	load := regexp.MustCompile(`\nocc +\d+ client`)
-	stored, errs, _ := command(former, "", append(args, "--out", dir)...)
-	was, shown, today := load.FindString(stored), load.FindString(stdoutOf(t, "report", dir)), load.FindString(stdoutOf(t, args...))
-	if was == "" || shown != was || today == was {
-		t.Errorf("stored %q, shown %q, found today %q: %s", was, shown, today, errs)
 	}
 }

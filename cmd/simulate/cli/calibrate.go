@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"io"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -100,7 +99,7 @@ func planCalibration(env *environment, settings *settingsFlags, options *calibra
 	for _, s := range settings.given {
 		source.Flags.Add(s.name, s.value)
 	}
-	if flags := spec.New(); testbed.Detect(settings.text) != testbed.None && settings.applyFlags(flags) == nil && flags.ConvertsEachRow() {
+	if testbed.Detect(settings.text) != testbed.None {
 		var err error
 		if source.Testbed, err = testbed.Open(settings.file, settings.text); err != nil {
 			return nil, bad(err)
@@ -117,7 +116,6 @@ func planCalibration(env *environment, settings *settingsFlags, options *calibra
 		}
 		return ofRow.load(env.in)
 	}
-	options.Stored = options.file == ""
 	plan, err := calibrate.New(cmp.Or(options.file, "measurements"), options.Measurements, source, options.Options)
 	if err != nil {
 		return nil, bad(err)
@@ -127,7 +125,9 @@ func planCalibration(env *environment, settings *settingsFlags, options *calibra
 		if err != nil {
 			return nil, err
 		}
-		return calibrationResult(plan, report), nil
+		result := calibrationResult(report)
+		result.extra = func(note func(string)) ([]figures.File, error) { return calibrationFiles(plan, report, note) }
+		return result, nil
 	}
 	return &searchPlan{kind: store.Calibration, options: options, notes: plan.Notes, run: run, runPart: plan.RunPart}, nil
 }
@@ -142,15 +142,14 @@ func checkCalibrationSettings(env *environment, settings *settingsFlags) error {
 	return err
 }
 
-func calibrationResult(plan *calibrate.Plan, r *calreport.Report) *searchResult {
+func calibrationResult(r *calreport.Report) *searchResult {
 	return &searchResult{
-		failed: slices.ContainsFunc(r.Rows, func(row calreport.Row) bool { return row.Failed }),
+		failed: r.Failed(),
 		text: func(env *environment, details bool) string {
 			return caltext.Text(r, styler, env.terminal.width, caltext.Detail(details))
 		},
-		json:  r.WriteJSON,
-		page:  func(w io.Writer) error { return page.WriteCalibration(w, r) },
-		extra: func(note func(string)) ([]figures.File, error) { return calibrationFiles(plan, r, note) },
+		json: r.WriteJSON,
+		page: func(w io.Writer) error { return page.WriteCalibration(w, r) },
 	}
 }
 

@@ -54,6 +54,6 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	wantOutput(t, "calibrate measured.csv --fit cpu"+settings, exitOK, "There is no accuracy to report")
 	wantOutput(t, "calibrate measured.csv --distribution uniform,zipfian", exitBadInput, "measured.csv: row 2: distribution: has several values")
 	wantOutput(t, "calibrate measured.csv --clients x", exitBadInput, `simulate: clients: "x" is not allowed`)
-	wantOutput(t, "calibrate fitted/calibration.json", exitBadInput, "is JSON output of simulate calibrate")
+	wantOutput(t, "calibrate fitted/calibration.json", exitBadInput, "is a JSON result of simulate calibrate")
 	wantOutput(t, "calibrate", exitBadInput, "file: missing")
 }

@@ -48,7 +48,7 @@ var (
 	traceFile    = &fileKind{"an event trace", "open it in Perfetto"}
 	schemaFile   = &fileKind{"the JSON Schema of spec files", "no command reads it, but an editor does"}
 	labOutput    = &fileKind{"JSON output of simulate lab", "no command reads it"}
-	calibration  = &fileKind{"JSON output of simulate calibrate", "no command reads it, but simulate report prints the --out directory of the calibration"}
+	calibration  = &fileKind{"a JSON result of simulate calibrate", "read it with simulate report PATH"}
 	partOutput   = &fileKind{"the JSON output of one part of a search", "it has no results: repeat the command without --part"}
 	requestFile  = &fileKind{"the request of a search", "pass its directory to simulate report or simulate verify"}
 	scheduleJSON = &fileKind{"JSON output of simulate schedule", "no command reads it"}
@@ -81,7 +81,7 @@ var (
 // optional: it only improves the error message for a file of the wrong kind.
 var fileInputs = map[string]fileInput{
 	"simulate": {want: "a command"}, "run": noInput, "tune": noInput, "sensitivity": noInput, "nightly": noInput, "fuzz": noInput,
-	"report":    {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile, analysisFile)},
+	"report":    {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile, analysisFile, calibration)},
 	"compare":   resultsInput,
 	"check":     {"a history written by simulate run --history", []*fileKind{historyFile}},
 	"verify":    resultsInput,

@@ -234,76 +234,10 @@ func TestStoredRunsThatAreNowRefused(t *testing.T) {
 	})
 }
 
-// The runs of a stored search open, and a repeated search keeps them.
-func TestStoredSearches(t *testing.T) {
-	eachRelease(t, "tune", func(t *testing.T, path string) {
-		runs, _ := filepath.Glob(path + "/*" + store.RunSuffix)
-		report := jsonValues(t, stdoutOf(t, "report", path, "--format", "json"))
-		dir := t.TempDir()
-		if err := os.CopyFS(dir, os.DirFS(path)); err != nil {
-			t.Fatal(err)
-		}
-		version := slices.MaxFunc([]string{"0.5.0", filepath.Dir(path)}, semver.Compare)
-		pinned := filepath.Join(t.TempDir(), "tune.yaml")
-		if err := os.WriteFile(pinned, []byte("version: "+version+"\n"+fileText(t, "inputs/tune.yaml")), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		again := stdoutOf(t, words(t, "tune --spec "+pinned+" --vary victim=youngest,oldest --budget 40 --jobs 1 --format json --out "+dir)...)
-		wantValues(t, fileText(t, path+".json"), again, ".best[].tuned.metrics.throughput.mean")
-		wantValues(t, fileText(t, path+".json"), again, ".best[].tuned.metrics.p99.mean")
-		for _, run := range runs {
-			if digest := jsonValues(t, fileText(t, run))[".runs[].digest"][0]; !slices.Contains(report[".runs[].digest"], digest) {
-				t.Errorf("report lacks %s", run)
-			}
-			if kept, _ := filepath.Glob(dir + "/previous/*/" + filepath.Base(run)); len(kept) != 1 || fileText(t, kept[0]) != fileText(t, run) {
-				t.Errorf("%s was not kept: found %v", run, kept)
-			}
-		}
-	})
-}
-
-// verify derives the report of a search again from its stored request.
-func TestStoredRequests(t *testing.T) {
-	eachRelease(t, "*/*-request.json", func(t *testing.T, path string) {
-		dir := filepath.Dir(path)
-		wantOutput(t, "report "+dir, exitOK)
-		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "derived again from the runs: identical results")
-	})
-}
-
-// A search with the version of its release finds the stored limit again.
-func TestStoredLoadLimits(t *testing.T) {
-	eachRelease(t, "results-surge.json", func(t *testing.T, path string) { // Earlier releases have no limits in JSON.
-		release := filepath.Dir(path)
-		again := stdoutOf(t, words(t, "run --spec inputs/server.yaml --clients 2 --until 'p99 > 10ms' --format json --defaults "+release)...)
-		for _, field := range []string{"load", "too_high", "confirmed", "figures"} {
-			wantValues(t, fileText(t, release+"/limits/limits.json"), again, ".limits[]."+field)
-		}
-	})
-}
-
-func TestStoredCalibrations(t *testing.T) {
-	eachRelease(t, "calibration", func(t *testing.T, dir string) {
-		wantValues(t, fileText(t, dir+".json"), stdoutOf(t, "report", dir, "--format", "json"), "")
-		wantOutput(t, "run --print-spec --spec "+dir+"/calibrated.yaml", exitOK, "version: "+filepath.Dir(dir))
-	})
-}
-
 func TestStoredPeaks(t *testing.T) {
 	eachRelease(t, "peaks", func(t *testing.T, dir string) {
 		wantValues(t, fileText(t, filepath.Dir(dir)+"/results-peaks.json"), stdoutOf(t, "report", dir, "--format", "json"), ".runs[].peak")
 		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "1 run reproduced")
-	})
-}
-
-// A link to a search has the settings and options of the stored search of that name.
-func TestStoredExperimentLinks(t *testing.T) {
-	conclusions := map[string]string{"tune": ".best[].tuned.metrics.throughput.mean", "sensitivity": ".questions[].ranking"}
-	eachRelease(t, "*.link", func(t *testing.T, path string) {
-		search := strings.TrimSuffix(path, ".link")
-		name := filepath.Base(search)
-		again := stdoutOf(t, name, "--link", oneLine(fileText(t, path)), "--format", "json")
-		wantValues(t, fileText(t, search+".json"), again, conclusions[name])
 	})
 }
 

@@ -19,8 +19,6 @@ var needOwnRelease = map[string]string{
 	"0.1.0/old.json": "0.2.0 changed the cost model",
 	"0.1.0/new.json": "0.2.0 changed the cost model",
 	"0.4.0/systems":  "0.6.0 corrected the reads of cockroach",
-
-	"0.6.0/artifact/sensitivity": "0.7.0 no longer scores a run that is too short as a loss",
 }
 
 // eachManual runs test for each release, in a new directory with the files that the commands of its README and
@@ -112,13 +110,6 @@ func hasCSV(t *testing.T, root string) (found bool) {
 		t.Fatal(err)
 	}
 	return found
-}
-
-func TestStoredAnalyses(t *testing.T) {
-	eachRelease(t, "sensitivity.json", func(t *testing.T, path string) {
-		wantValues(t, fileText(t, path), stdoutOf(t, "report", path, "--format", "json"), "")
-		wantOutput(t, "verify "+strings.TrimSuffix(path, ".json"), exitOK, "runs reproduced")
-	})
 }
 
 func TestStoredPooledWindows(t *testing.T) {

@@ -45,7 +45,7 @@ run --format json, or - for standard input. Several paths are merged into one
 comparison; duplicate runs count once.
 
 PATH can also be the --out directory of measure, --until, tune, sensitivity or
-calibrate, or one file written by tune or sensitivity with --format json.`,
+calibrate, or one file written by the last three with --format json.`,
 		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
   simulate report sweep --metric p99 --require "abort_ratio < 50%"
   simulate report sweep --html sweep.html
@@ -68,7 +68,7 @@ func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
 		return err
 	}
 	for _, path := range paths {
-		if kind := cmd.kindOf(path); kind == tuningFile || kind == analysisFile {
+		if kind := cmd.kindOf(path); searchReaders[kind].read != nil {
 			return cmd.reportSearch(c, path, kind)
 		}
 	}

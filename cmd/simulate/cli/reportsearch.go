@@ -1,19 +1,23 @@
 package cli
 
 import (
-	"io"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/sensreport"
-	"interleave/internal/base/input"
+	"interleave/internal/analysis/tunereport"
+	"interleave/internal/base/reportjson"
 	"interleave/internal/base/shell"
+	"interleave/internal/experiment/loadsearch"
+	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/tune"
-	"interleave/sim"
+	"interleave/reports"
+	"interleave/sim/spec"
 )
 
 // reportSearchDir presents the directory of a search as its command does. It presents the runs instead if the search
@@ -31,7 +35,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	case unfinished != nil:
 		cmd.env.notef("%v; these are its runs so far, not its result", unfinished)
 	case kind == store.Calibration:
-		return cmd.reportCalibration(c, dir)
+		return cmd.reportSearch(c, filepath.Join(dir, kind.ReportFile()), calibration)
 	case len(kinds) > 1 && !forRuns && o.format == formatAnswer && o.files.html == "" && o.files.figures == "":
 		for i := range kinds {
 			if i > 0 {
@@ -54,50 +58,61 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	case kind == store.Sensitivity:
 		return cmd.reportSearch(c, filepath.Join(dir, kind.ReportFile()), analysisFile)
 	default:
-		return cmd.reportReplayed(dir, kind)
+		return cmd.reportLimits(dir)
 	}
 	return cmd.reportRuns([]string{dir})
 }
 
-// reportCalibration presents the directory of simulate calibrate, whose runs are in a subdirectory.
-func (cmd *reportCommand) reportCalibration(c *cobra.Command, dir string) error {
-	if flags := givenFlags(c, append([]string{"charts", "figures"}, rankingFlags...)...); len(flags) > 0 {
-		return badf("%s: does not apply to %s, which has a calibration: want only --details, --html or --format json", flags[0], dir)
-	}
-	if cmd.output.format.isDataOnly() {
-		return badf("format: %s does not apply to %s, which has a calibration: want answer or json", cmd.output.format, dir)
-	}
-	if err := cmd.output.files.prepare(); err != nil {
-		return err
-	}
-	return cmd.reportReplayed(dir, store.Calibration)
+// searchReader presents the JSON report of one kind of search.
+type searchReader struct {
+	kind store.Kind
+	// details and figures say whether --details and --figures apply.
+	details, figures bool
+	read             func(cmd *reportCommand, text []byte) (*searchResult, error)
 }
 
-// reportReplayed presents a search whose JSON lacks some of what its text shows, by deriving it from the stored runs.
-func (cmd *reportCommand) reportReplayed(dir string, kind store.Kind) error {
-	r, err := replayStored(dir, kind)
-	if err != nil {
-		return badf("%s: cannot derive the result from the stored runs: %w: repeat the %s command, or read %s", dir, err, kind.Command(), kind.ReportFile())
-	}
-	// The derived JSON would name this release, although another may have made the results.
-	r.json = func(w io.Writer) error {
-		text, err := store.ReadBytes(filepath.Join(dir, kind.ReportFile()))
-		if err == nil {
-			_, err = io.WriteString(w, input.PrintableLines(strings.ReplaceAll(string(text), "\r\n", "\n")))
+// searchReaders has the reports that need no run files.
+var searchReaders = map[*fileKind]searchReader{
+	tuningFile: {kind: store.Tuning, figures: true, read: func(cmd *reportCommand, text []byte) (*searchResult, error) {
+		r, err := tunereport.Read(text)
+		if err != nil {
+			return nil, err
 		}
-		return err
-	}
-	return r.show(cmd.env, cmd.output.format, &cmd.output.files)
+		if spec.DefaultsChangedSince(r.Version) {
+			cmd.noteFormerDefaults(r.Version)
+		}
+		return tuningResult(r), nil
+	}},
+	analysisFile: {kind: store.Sensitivity, details: true, figures: true, read: func(_ *reportCommand, text []byte) (*searchResult, error) {
+		r, err := sensreport.Read(text)
+		if err != nil {
+			return nil, err
+		}
+		return sensitivityResult(r), nil
+	}},
+	calibration: {kind: store.Calibration, details: true, read: func(_ *reportCommand, text []byte) (*searchResult, error) {
+		r, err := calreport.Read(text)
+		if err != nil {
+			return nil, err
+		}
+		return calibrationResult(r), nil
+	}},
 }
 
-// reportSearch presents a stored result as simulate tune or simulate sensitivity does.
+// reportSearch presents a stored report as simulate tune, simulate sensitivity or simulate calibrate does.
 func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *fileKind) error {
-	o, allowed := &cmd.output, "--format, --html or --figures"
+	o, reader := &cmd.output, searchReaders[kind]
+	allowed := "--format or --html"
 	refused, formats := append([]string{"charts"}, rankingFlags...), []outputFormat{formatAnswer, formatJSON}
-	if kind == tuningFile {
-		refused = append(refused, "details")
+	if reader.figures {
+		allowed = "--format, --html or --figures"
 	} else {
+		refused = append(refused, "figures")
+	}
+	if reader.details {
 		allowed, formats = "--details, "+allowed, append(formats, formatTable)
+	} else {
+		refused = append(refused, "details")
 	}
 	for _, flag := range refused {
 		if c.Flags().Changed(flag) {
@@ -110,29 +125,64 @@ func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *file
 	case !slices.Contains(formats, o.format):
 		return badf("format: %s does not apply to %s, which is %s: want answer or json", o.format, path, kind.what)
 	}
-	text, err := readInput(path, cmd.env.in, tune.MaxReportBytes)
+	text, err := readInput(path, cmd.env.in, reportjson.MaxBytes)
 	if err != nil {
 		return bad(err)
 	}
-	if kind == analysisFile {
-		r, err := sensreport.Read(text)
-		if err != nil {
-			return badf("%s: cannot read this result of simulate sensitivity: %w", path, err)
-		}
-		if err := o.files.prepare(); err != nil {
-			return err
-		}
-		return sensitivityResult(r).show(cmd.env, o.format, &o.files)
-	}
-	r, err := tune.ReadReport(text)
+	r, err := reader.read(cmd, text)
 	if err != nil {
-		return badf("%s: cannot read this result of simulate tune: %w", path, err)
+		return badf("%s: cannot read this result of %s: %w", path, reader.kind.Command(), err)
 	}
 	if err := o.files.prepare(); err != nil {
 		return err
 	}
-	if r.Version != sim.Version {
-		cmd.noteFormerDefaults(r.Version)
+	return r.show(cmd.env, o.format, &o.files)
+}
+
+// reportLimits prints the answer that --until has stored in dir.
+func (cmd *reportCommand) reportLimits(dir string) error {
+	stored, err := readRunDirectory(cmd.env, dir)
+	if err != nil {
+		return err
 	}
-	return tuningResult(r).show(cmd.env, o.format, &o.files)
+	r, err := readLimits(dir, stored)
+	if err != nil {
+		return badf("%s: cannot read this result of %s: %w: repeat that command, or read %s", dir, store.Limits.Command(), err, limitsTableFile)
+	}
+	return r.show(cmd.env, cmd.output.format, &cmd.output.files)
+}
+
+// readLimits reads the result of --until from its directory, whose runs are stored.
+func readLimits(dir string, stored []*reports.Result) (*searchResult, error) {
+	read := func(name string) ([]byte, error) { return store.ReadBytes(filepath.Join(dir, name)) }
+	text, err := read(store.Limits.RequestFile())
+	if err != nil {
+		return nil, err
+	}
+	var request struct{ Options limitOptions }
+	if err := reportjson.Read(text, &request, 0, outfiles.RequestVersion); err != nil {
+		return nil, fmt.Errorf("%s: %w", store.Limits.RequestFile(), err)
+	}
+	condition, err := reports.ParseCondition(request.Options.Until)
+	if err != nil {
+		return nil, fmt.Errorf("%s: until: %w", store.Limits.RequestFile(), err)
+	}
+	if text, err = read(store.Limits.ReportFile()); err != nil {
+		return nil, err
+	}
+	found, err := loadsearch.ReadOutcome(text, condition, stored)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", store.Limits.ReportFile(), err)
+	}
+	r := limitsResult(spec.New(), found)
+	if found.Limits == nil { // Releases before 0.9 stored their limits only as a table.
+		table, err := read(limitsTableFile)
+		if err != nil {
+			return nil, err
+		}
+		r.text = func(env *environment, _ bool) string {
+			return found.TextAround(strings.ReplaceAll(string(table), "\r\n", "\n"), limitsPrinter(env))
+		}
+	}
+	return r, nil
 }

@@ -23,8 +23,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// searchPlan is a validated search of any kind. A command makes one from its flags, and verify and report make
-// one from a stored request.
+// searchPlan is a validated search of any kind. A command makes one from its flags, and verify makes one
+// from a stored request.
 type searchPlan struct {
 	kind    store.Kind
 	spec    *spec.Spec // nil for a calibration, whose rows each have their own

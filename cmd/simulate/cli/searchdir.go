@@ -2,9 +2,7 @@ package cli
 
 import (
 	"fmt"
-	"path/filepath"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -22,33 +20,12 @@ func (p *searchPlan) replay(find func(name string) (*reports.Result, error)) (*s
 			} else if results[i] == nil {
 				return nil, fmt.Errorf("the search needs %s, which is not stored", name)
 			}
-			results[i] = upgrade.InSearch(results[i])
 		}
 		return results, nil
 	})
 }
 
-// replayStored derives the result of the finished search in dir from its stored runs.
-func replayStored(dir string, kind store.Kind) (*searchResult, error) {
-	request, err := store.ReadBytes(filepath.Join(dir, kind.RequestFile()))
-	if err != nil {
-		return nil, err
-	}
-	plan, err := restoreSearch(kind, string(request))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", kind.RequestFile(), err)
-	}
-	result, err := plan.replay(func(name string) (*reports.Result, error) {
-		r, _, err := store.ReadRun(filepath.Join(dir, kind.RunsDir, name))
-		return r, err
-	})
-	if err == nil && result.extra != nil { // The report names these files.
-		_, err = result.extra(func(string) {})
-	}
-	return result, err
-}
-
-// searchFiles returns the files of a stored search, given its request and the results of its runs.
+// searchFiles returns the files of a search that this release has stored, given its request and the results of its runs.
 func searchFiles(kind store.Kind, request string, find func(name string) (*reports.Result, error)) (map[string]string, error) {
 	plan, err := restoreSearch(kind, request)
 	if err != nil {

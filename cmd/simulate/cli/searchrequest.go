@@ -16,7 +16,6 @@ import (
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/testbed"
-	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -55,7 +54,7 @@ func recordSpec(r *outfiles.Request, s settingsFlags) error {
 	return nil
 }
 
-// restoreSearch returns the plan of a stored request.
+// restoreSearch returns the plan of a request that this release has stored.
 func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
 	r, err := outfiles.ReadRequest(text)
 	if err != nil {
@@ -64,9 +63,6 @@ func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
 	s := &settingsFlags{defaults: r.Defaults, inputs: &inputFiles{contents: r.Files, sealed: true}}
 	if r.Spec != "" {
 		s.file, s.text = cmp.Or(r.Testbed, "spec"), []byte(r.Spec)
-	}
-	if printed := r.Spec != "" && r.Testbed == ""; !printed && r.Version != sim.Version { // A printed spec has its version.
-		s.defaults = cmp.Or(s.defaults, r.Version)
 	}
 	for _, given := range r.Settings {
 		name, value, _ := strings.Cut(given, "=")

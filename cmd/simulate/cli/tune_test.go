@@ -101,7 +101,6 @@ func TestTuneReportsAnImpossibleConstraint(t *testing.T) {
 func TestStoredTuning(t *testing.T) {
 	eachRelease(t, "tune.json", func(t *testing.T, path string) {
 		stored := fileText(t, path)
-		wantValues(t, stored, stdoutOf(t, "report", path, "--format", "json"), "")
 		dir := t.TempDir()
 		wantOutput(t, "report "+path+" --html "+dir+"/tune.html --figures "+dir, exitOK, "Maximize throughput", "fresh seeds")
 		if !strings.Contains(fileText(t, dir+"/tune.html"), "Pareto") || !strings.HasPrefix(fileText(t, dir+"/pareto.pdf"), "%PDF") {

@@ -18,6 +18,7 @@ import (
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/export"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 	"interleave/internal/render/summary"
 	"interleave/reports"
@@ -51,8 +52,8 @@ func (f *conditionFlag) Type() string { return "condition" }
 
 func (f *conditionFlag) allowed() string { return allowedExpression(f.err) }
 
-// check rejects a metric that the runs of s will not measure, and runs whose load cannot be searched.
-func (f *conditionFlag) check(s *spec.Spec, runs []spec.Run) error {
+// check rejects a metric that the runs will not measure, and runs whose load cannot be searched.
+func (f *conditionFlag) check(runs []spec.Run) error {
 	scope, metrics := scopeOfRuns(runs), f.all.Metrics()
 	if slices.ContainsFunc(metrics, func(m metric.Metric) bool { return m.NeedsBaseline() || m.Faults && scope.baseline }) {
 		return badf("until: %q is not measured in every run: want a fault plan for all runs, and a metric other than throughput_lost", f.String())
@@ -60,7 +61,7 @@ func (f *conditionFlag) check(s *spec.Spec, runs []spec.Run) error {
 	if err := scope.check("until", metrics...); err != nil {
 		return err
 	}
-	_, err := loadsearch.NewLimits(s, runs, f.condition)
+	_, err := loadsearch.NewLimits(runs, f.condition)
 	return err
 }
 
@@ -69,16 +70,9 @@ type limitOptions struct {
 	Until string `json:"until"`
 }
 
-// loadLimits is the outcome of --until.
-type loadLimits struct {
-	condition *reports.Condition
-	limits    []reports.Limit
-	tried     []*reports.Result // see loadsearch.Limit.Tried
-}
-
 // searchLimits finds the limit of each row. After an error of execute, it also returns what is known so far.
-func searchLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*loadLimits, error) {
-	all, err := loadsearch.NewLimits(s, runs, condition)
+func searchLimits(runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*summary.LoadSearch, error) {
+	all, err := loadsearch.NewLimits(runs, condition)
 	if err != nil {
 		return nil, err
 	}
@@ -87,9 +81,10 @@ func searchLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition, e
 		searches = append(searches, l.Searches()...)
 	}
 	err = loadsearch.Run(searches, execute)
-	found := &loadLimits{condition: condition}
+	found := loadsearch.NewOutcome(condition)
 	for _, l := range all {
-		found.tried, found.limits = append(found.tried, l.Tried()...), append(found.limits, l.Outcome())
+		found.Runs = append(found.Runs, l.Tried()...)
+		found.Limits = append(found.Limits, l.Outcome())
 	}
 	return found, err
 }
@@ -103,7 +98,7 @@ func (cmd *runCommand) findLimits(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := cmd.until.check(s, all); err != nil { // Every part refuses what the whole does.
+	if err := cmd.until.check(all); err != nil { // Every part refuses what the whole does.
 		return err
 	}
 	noteLostPercent(cmd.env, metric.Until, cmd.until.String())
@@ -125,7 +120,7 @@ func (cmd *runCommand) showLimits(ctx context.Context, sw *sweep) error {
 	status := pool.NewStatus(cmd.env.err)
 	stored.Log = status
 	sw.executor.store, sw.executor.status = stored, status
-	found, err := searchLimits(sw.spec, sw.runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+	found, err := searchLimits(sw.runs, cmd.until.condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 		results, err := sw.executor.run(ctx, round)
 		return results, cmp.Or(err, ctx.Err())
 	})
@@ -133,22 +128,22 @@ func (cmd *runCommand) showLimits(ctx context.Context, sw *sweep) error {
 	if found == nil {
 		return err
 	}
-	result := found.result(sw.spec)
-	sw.output.limits = found.records()
+	result := limitsResult(sw.spec, found)
+	sw.output.limits = found.Records()
 	var written []string
 	var saveErr error
 	if err == nil && cmd.out != "" && !cmd.part.isSet() {
 		written, saveErr = plan.save(cmd.env, stored.Artifact, result)
 	}
-	err = sw.publish(ctx, found.tried, err, "search interrupted after "+plural(len(found.tried), "run"), func() error {
+	err = sw.publish(ctx, found.Runs, err, "search interrupted after "+plural(len(found.Runs), "run"), func() error {
 		switch format := sw.output.format; {
 		case format == formatAnswer && len(sw.runs) > 0:
 			cmd.env.show(result.text(cmd.env, false))
 			return nil
-		case format == formatTable && len(found.tried) > 0:
-			cmd.env.show(found.table(cmd.env.terminal.width) + "\n")
+		case format == formatTable && len(found.Runs) > 0:
+			cmd.env.show(found.Table(cmd.env.terminal.width) + "\n")
 		}
-		return sw.output.print(sw.spec, found.tried)
+		return sw.output.print(sw.spec, found.Runs)
 	})
 	if sw.output.format.isText() {
 		listSaved(cmd.env, cmd.out, written)
@@ -167,46 +162,42 @@ func planLimits(env *environment, settings *settingsFlags, options *limitOptions
 		return nil, fmt.Errorf("until: %w", err)
 	}
 	return &searchPlan{kind: store.Limits, spec: s, run: func(execute search.Executor) (*searchResult, error) {
-		found, err := searchLimits(s, runs, condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
+		found, err := searchLimits(runs, condition, func(round []spec.Run, _ int) ([]*reports.Result, error) {
 			return execute("", pool.NewJobs(round))
 		})
 		if err != nil {
 			return nil, err
 		}
-		return found.result(s), nil
+		return limitsResult(s, found), nil
 	}}, nil
 }
 
-func (l *loadLimits) table(width int) string {
-	return reports.LimitLines(l.condition, l.limits, l.tried, width)
-}
-
-func (l *loadLimits) records() []runresult.LoadLimit {
-	until, _ := metric.Until.Parse(reports.KnownMetrics(), l.condition.Text) // the text of a parsed condition
-	return (&summary.LoadSearch{Until: until, Limits: l.limits, Runs: l.tried}).Records()
-}
-
-// result returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
-func (l *loadLimits) result(s *spec.Spec) *searchResult {
+// limitsResult returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
+func limitsResult(s *spec.Spec, found *summary.LoadSearch) *searchResult {
 	r := &searchResult{
-		failed: slices.ContainsFunc(l.tried, func(r *reports.Result) bool { return r.Verdict.Failed() }),
-		text: func(env *environment, _ bool) string {
-			text := env.newOutput(suggest.Context{})
-			_ = reports.WriteLimits(text, l.condition, l.limits, l.tried, env.terminal.width) // A buffer does not fail.
-			return text.String()
-		},
+		failed: slices.ContainsFunc(found.Runs, func(r *reports.Result) bool { return r.Verdict.Failed() }),
+		text:   func(env *environment, _ bool) string { return found.Text(limitsPrinter(env)) },
 		json: func(w io.Writer) error {
-			return export.WriteFile(w, rank.By{}, l.tried, runresult.File{Limits: l.records()})
+			return export.WriteFile(w, rank.By{}, found.Runs, runresult.File{Limits: found.Records()})
 		},
 		page: func(w io.Writer) error {
-			return htmlreport.Write(w, s, l.tried, htmlreport.Pictures{}, reports.Ranking{})
+			return htmlreport.Write(w, s, found.Runs, htmlreport.Pictures{}, reports.Ranking{})
 		},
 		extra: func(func(string)) ([]figures.File, error) {
-			return []figures.File{{Name: store.Limits.Name + ".txt", Text: layout.Plain(l.table(layout.ScreenWidth))}}, nil
+			return []figures.File{{Name: limitsTableFile, Text: layout.Plain(found.Table(layout.ScreenWidth))}}, nil
 		},
 	}
 	if kinds := s.Figures(); len(kinds) > 0 {
-		r.charts = func() ([]figures.File, error) { return figures.Files(l.tried, kinds...) }
+		r.charts = func() ([]figures.File, error) { return figures.Files(found.Runs, kinds...) }
 	}
 	return r
+}
+
+// limitsTableFile is the file of an --out directory that has the table of limits as text.
+const limitsTableFile = "limits.txt"
+
+func limitsPrinter(env *environment) prose.Printer {
+	p := prose.For(env.newOutput(suggest.Context{}), env.terminal.width)
+	p.Width = env.terminal.width // It may be narrower than a screen.
+	return p
 }

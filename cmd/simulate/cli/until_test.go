@@ -90,3 +90,36 @@ func TestUntilHasItsLimitsInJSON(t *testing.T) {
 		t.Errorf("limit %+v, want 16 clients with a p99 of 48 ms on 5 seeds", l)
 	}
 }
+
+// The fresh seeds of to have more latency, so they decide which of its loads is too high. The given seed decides for 2pl.
+func TestReportShowsTheStoredLimits(t *testing.T) {
+	t.Chdir(t.TempDir())
+	engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		out, err := loaded(new(atomic.Int64))(ctx, r, o)
+		if r.Protocol == "to" && r.Seed > 1 {
+			out.Latency.P99NS += 10e6
+		}
+		return out, err
+	}
+	want, errs, _ := command(engine, "", words(t, "run --protocol 2pl,to --distribution uniform --jobs 1 --until p99>50ms --out kept")...)
+	if !strings.Contains(oneLine(want), "51 p99 is 51.0 ms to 13 clients 1,300/s 49.0 ms ± 0 14 p99 is 52.0 ms") {
+		t.Fatal(want, errs)
+	}
+	if got := reportOf(t, "kept"); got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
+	}
+
+	stored := fileText(t, "kept/limits.json")
+	write(t, "kept/limits.json", strings.ReplaceAll(stored, `"too_high_commands"`, `"unknown"`))
+	if got := reportOf(t, "kept"); got != want {
+		t.Errorf("as release 0.11 stored it: got\n%swant\n%s", got, want)
+	}
+
+	// A search for this condition would ask for other runs.
+	write(t, "kept/limits.json", stored)
+	write(t, "kept/limits-request.json", strings.Replace(fileText(t, "kept/limits-request.json"), "50ms", "90ms", 1))
+	wantOutput(t, "report kept", exitOK, "p99 > 90ms", "to 13 clients")
+
+	write(t, "kept/limits.json", strings.Replace(stored, "--seed 6", "--seed 66", 1))
+	wantOutput(t, "report kept", exitBadInput, "limit 1: a run at the load 50 is not stored")
+}

@@ -128,7 +128,7 @@ func fileMeaning(path string) (meaning, bool) {
 		return asFlag(kind.what, "spec", path), true
 	case sqlFile:
 		return asFlag(kind.what, "sql", path), true
-	case resultsFile, tuningFile, analysisFile, sweepDir, searchDir:
+	case resultsFile, tuningFile, analysisFile, calibration, sweepDir, searchDir:
 		return meaning{what: kind.what, command: "report", word: path}, true
 	case historyFile:
 		return meaning{what: kind.what, command: "check", word: path}, true

@@ -45,11 +45,12 @@ func AccuracyOf(rows []Row, m metric.Metric) Accuracy {
 	return a
 }
 
-// Summarize computes Fitted, Uncertain, Accuracy, Leads and Pairs from the other fields.
+// Summarize computes Fitted, Uncertain, Accuracy, Leads, Pairs and the names of the metrics from the other fields.
 func (r *Report) Summarize() {
 	r.Fitted, r.Uncertain = map[string]float64{}, map[string]Status{}
 	r.Accuracy = map[string]Accuracy{}
-	r.Leads, r.Pairs = LeadsOf(r.Rows), PairsOf(r.Rows)
+	r.Leads, r.Pairs = new(LeadsOf(r.Rows)), PairsOf(r.Rows)
+	r.MetricKeys, r.UnusedKeys = keysOf(r.Metrics), keysOf(r.Unused)
 	for i, c := range r.Costs {
 		if c.Status != NoEffect {
 			r.Fitted[c.Name] = c.Factor

@@ -6,6 +6,7 @@ package calreport
 import (
 	"io"
 	"math"
+	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/reportjson"
@@ -27,18 +28,23 @@ type Report struct {
 	// Accuracy has an entry for each metric that was both measured and predicted in a held-out row, which is one that
 	// was not used for the fit.
 	Accuracy map[string]Accuracy `json:"accuracy"`
-	Leads    Leads               `json:"leads"`             // the number of pairs of held-out rows with each outcome
+	Leads    *Leads              `json:"leads,omitempty"`   // the number of pairs of held-out rows with each outcome; since version 0.7
 	Pairs    Pairs               `json:"pairs"`             // a more lenient count of such pairs, which is kept for compatibility
 	Rows     []Row               `json:"rows"`              // the measurements and their predictions
 	Specs    []string            `json:"specs,omitempty"`   // the files of the calibrated spec in --out
 	Figures  []string            `json:"figures,omitempty"` // the files of the figures in --out
 
-	// Facts are the settings that the predictions share, and the outcome of their checks.
-	Facts []string `json:"-"`
-	// Metrics are the measured metrics, the most important first.
+	// Facts are the settings that the predictions share, and the outcome of their checks, in words. They are set since
+	// version 0.12.
+	Facts []string `json:"facts,omitempty"`
+	// MetricKeys are the names of the measured metrics, the most important first. They are set since version 0.12.
+	MetricKeys []string `json:"metrics"`
+	// UnusedKeys are the names of the latencies that were measured in rows of the fit, but that the fit did not use.
+	UnusedKeys []string `json:"unused_metrics,omitempty"`
+
+	// Metrics and Unused are the metrics of those names.
 	Metrics []metric.Metric `json:"-"`
-	// Unused are the latencies that were measured in rows of the fit, but that the fit did not use.
-	Unused []metric.Metric `json:"-"`
+	Unused  []metric.Metric `json:"-"`
 }
 
 // Status says whether the data determine a cost, or why not.
@@ -105,10 +111,10 @@ type Row struct {
 	Failed        bool   `json:"failed,omitempty"`               // true if that run failed a check, as opposed to making no progress
 	Unsteady      bool   `json:"unsteady,omitempty"`             // true if a run is not in steady state
 	Command       string `json:"command"`                        // the command that repeats the prediction
+	// Label has the settings other than the protocol in which the rows differ, in words. It is set since version 0.12.
+	Label string `json:"label,omitempty"`
 
 	Protocol string `json:"-"`
-	// Label has the settings other than the protocol in which the rows differ.
-	Label string `json:"-"`
 	// Conditions is equal in rows that differ only in the protocol and its parameters. Only Pairs uses it.
 	Conditions string   `json:"-"`
 	Scenario   Scenario `json:"-"`
@@ -128,6 +134,11 @@ func onErrorScale(m metric.Metric, difference, measured float64) float64 {
 		return difference
 	}
 	return difference / measured
+}
+
+// Failed reports whether a run failed a check.
+func (r *Report) Failed() bool {
+	return slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Failed })
 }
 
 // WriteJSON writes the report as indented JSON.

@@ -13,6 +13,8 @@ type Load struct {
 	To          string   `json:"to"`                     // the highest load that was tried
 	Status      Status   `json:"status"`                 // what these loads do to the ranking
 	UndecidedAt []string `json:"undecided_at,omitempty"` // the loads at which the ranking is undecided
+	// NoPeak is true if the settings allow no search for the peak load, as with faults or phases.
+	NoPeak bool `json:"no_peak,omitempty"`
 
 	// Winner is the leader in the most important reversal or, if there is none, the protocol that breaks a tie. If
 	// neither exists, this field and the next three are absent.

@@ -53,7 +53,7 @@ func (r *Report) ReversedPair(q *Question) *Question {
 	for i := range pair.Alternatives {
 		a := &pair.Alternatives[i]
 		a.Margin = a.ReversedMargin
-		for _, x := range upsets { // A report before version 0.9 has only these margins.
+		for _, x := range upsets { // A confirmed lead takes precedence.
 			if x.Flags != a.Flags || !x.Between(pair.First, pair.Second) {
 				continue
 			}

@@ -8,10 +8,12 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/reportjson"
+	"interleave/internal/base/semver"
+	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
 
-// Read reads what Report.WriteJSON wrote.
+// Read reads what Report.WriteJSON wrote, in this release or an earlier one.
 func Read(text []byte) (*Report, error) {
 	r := &Report{}
 	if err := reportjson.Read(text, r, 0, FormatVersion); err != nil {
@@ -22,7 +24,22 @@ func Read(text []byte) (*Report, error) {
 		return nil, fmt.Errorf("metric: %w", err)
 	}
 	r.SetMetric(m)
+	r.upgrade()
 	return r, r.validate()
+}
+
+// upgrade derives the fields that the report of an earlier release lacks.
+func (r *Report) upgrade() {
+	r.Facts = reportjson.FactsOr(r.Facts, r.Version)
+	if semver.Compare(r.Version, "0.12.0") >= 0 {
+		return
+	}
+	withoutPeak := []string{"dedicated-clients", "phases", "fault", "crash", "per-client"}
+	for _, q := range r.Questions {
+		if q.Load != nil && slices.ContainsFunc(withoutPeak, shell.ParseCommand(q.Command).Has) {
+			q.Load.NoPeak = true
+		}
+	}
 }
 
 // SetMetric sets the fields that describe the ranking's metric.

@@ -16,9 +16,10 @@ type CurvePoint struct {
 	Chosen bool
 }
 
-// Curve returns the values that a search tried in ascending order, or nil unless it varied exactly one setting.
+// Curve returns the values that a search tried in ascending order, or nil unless it varied exactly one setting,
+// whose default is known.
 func (b *Best) Curve() (points []CurvePoint) {
-	if len(b.Varied) != 1 || b.Defaults == nil { // A report before version 0.9 does not say which value is the default.
+	if len(b.Varied) != 1 || b.Defaults == nil {
 		return nil
 	}
 	d := dimension.Dimension{Setting: slices.Sorted(maps.Keys(b.Varied))[0]}

@@ -82,7 +82,7 @@ func TestHarmfulEffects(t *testing.T) {
 func TestUpgradeDerivesLossesAndCorrectedEffects(t *testing.T) {
 	effect := Effect{Seeds: 5, Change: map[string]stats.Interval{"m": {Mean: 3, Half: 2.776}}}
 	r := Report{Metrics: []Metric{{Name: "m"}}, Best: []Best{{Protocol: "a", Lost: 0.0099}, {Protocol: "b", Lost: 0.01}, {Effects: []Effect{effect}}, {}}}
-	r.Upgrade()
+	r.upgrade()
 	if len(r.Caveats) != 1 || r.Caveats[0].Side != "b" {
 		t.Errorf("caveats %+v, want one from a loss of 1%%", r.Caveats)
 	}
@@ -101,7 +101,7 @@ func TestUpgradeTiesSharesByTheirDifference(t *testing.T) {
 		r := Report{Metrics: []Metric{{Name: "m", Unit: unit}}}
 		r.Best = []Best{{Protocol: "a", Tuned: withMean(1e-6)}, {Protocol: "b", Tuned: withMean(2e-6)}}
 		r.Leads = []Lead{{First: "a", Second: "b"}}
-		r.Upgrade()
+		r.upgrade()
 		if got := r.Leads[0].Reason == Tie; got != want {
 			t.Errorf("unit %q: got %v", unit, got)
 		}

@@ -7,9 +7,9 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Upgrade completes a report from before release 0.8 with what its release derived when it showed the report: lost
+// upgrade completes a report from before release 0.8 with what its release derived when it showed the report: lost
 // requests, the corrected confidence intervals of effects, and ties. REQUIRES: the report has a metric.
-func (r *Report) Upgrade() {
+func (r *Report) upgrade() {
 	if r.Caveats != nil {
 		return
 	}

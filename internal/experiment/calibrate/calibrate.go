@@ -48,9 +48,6 @@ type Options struct {
 	Metric []string `json:"metric,omitempty"` // metrics to fit on; none lets each row choose
 	Ignore []string `json:"ignore,omitempty"` // headings or numbers of columns, or HEADING=VALUE for rows
 	Column []string `json:"column,omitempty"` // HEADING=NAME
-	// Stored is set for a calibration that has been accepted before. Releases up to 0.7 averaged over any ignored
-	// column, and their results must still verify.
-	Stored bool `json:"-"`
 }
 
 // Plan is a validated calibration.
@@ -101,7 +98,7 @@ func newPlan(name, text string, source Source, o Options) (*Plan, error) {
 	}
 	p := &Plan{source: source}
 	p.rows, err = newGrouper(source, t).rowsOf(func(m *measurement, run *spec.Run) bool { return costs != nil && on.selects(m, run) })
-	if err == nil && !o.Stored && !p.rows[0].spec.AveragesIgnoredColumns() {
+	if err == nil {
 		err = t.checkIgnored(p.rows)
 	}
 	if err == nil {

@@ -247,7 +247,7 @@ func TestDesignsCompeteUnderEqualConditions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Leads != (calreport.Leads{Missed: c.leads}) || r.Pairs.Total != c.pairs {
+		if *r.Leads != (calreport.Leads{Missed: c.leads}) || r.Pairs.Total != c.pairs {
 			t.Errorf("%s: %v and %d pairs, want %d missed and %d pairs", c.table, r.Leads, r.Pairs.Total, c.leads, c.pairs)
 		}
 	}

@@ -248,7 +248,6 @@ func TestWhatVariesIsNotAveraged(t *testing.T) {
 		{"clients,knob,tps\n1,1,5\n2,2,9\n", "--ignore knob", `which vary: "knob"`},
 		{"tps,agg_abort_rate\n900,35\n", "", "aborts per second|!(%)"},
 	})
-	wantAll(t, describePlan(text, Options{Ignore: []string{"knob,host"}, Stored: true}), "throughput[30 31]")
 }
 
 func TestSpreadsInCells(t *testing.T) {
@@ -330,16 +329,5 @@ func TestNamedRows(t *testing.T) {
 	p, err := New("m.csv", "protocol,tps\nPlain,1\nOldest first,2\n", source, optionsOf("--fit cpu --on protocol=Plain"))
 	if err != nil || !p.rows[0].usedForFit || p.rows[1].usedForFit {
 		t.Errorf("want a fit on the first row only: %v", err)
-	}
-}
-
-func TestFormerVersionsAverageIgnoredColumns(t *testing.T) {
-	for version, averages := range map[string]bool{"0.6.0": true, "0.7.0": true, "0.8.0": false} {
-		p, err := New("m.csv", "host,throughput\nalpha,100\nbeta,110\n", NewSource("protocol: occ\ndistribution: uniform\nversion: "+version), optionsOf("--ignore host"))
-		if (err == nil) != averages {
-			t.Errorf("version %s: %v", version, err)
-		} else if averages {
-			wantAll(t, fmt.Sprint(p.rows[0].values(p.metrics[0]), p.Notes), "[100 110]", `averaging rows that differ in these ignored columns: "host"`)
-		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/calreport"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/internal/base/sheet"
@@ -258,9 +259,6 @@ func (t *table) assumeDefaults(source Source) (assumed Settings) {
 	return assumed
 }
 
-// leadingMetrics come first in a report, whatever the order of the columns.
-var leadingMetrics = []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.MeanLatencyMetric.Metric, result.P99Metric.Metric}
-
 // comparableMetrics returns the measured metrics that the rows' runs can predict.
 func (t *table) comparableMetrics(rows []*row) (metrics []metric.Metric, _ error) {
 	var totals []string
@@ -292,7 +290,6 @@ func (t *table) comparableMetrics(rows []*row) (metrics []metric.Metric, _ error
 	if totals != nil {
 		t.notes.add("not comparing " + units.Values(totals) + ", because " + advice)
 	}
-	rank := func(m metric.Metric) uint { return uint(slices.Index(leadingMetrics, m)) } // the others are last
-	slices.SortStableFunc(metrics, func(a, b metric.Metric) int { return cmp.Compare(rank(a), rank(b)) })
+	calreport.SortMetrics(metrics)
 	return metrics, nil
 }

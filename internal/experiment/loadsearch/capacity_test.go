@@ -42,15 +42,22 @@ func TestWhenTheCapacityIsReached(t *testing.T) {
 }
 
 // searchOnCPU searches a model in which a commit takes demand seconds of a CPU, and whose runs have 0.8% of noise. It
-// returns the true throughput at the chosen load, and the sum of the loads of all runs, with which their cost grows.
-func searchOnCPU(t *testing.T, m, demand model, former bool, seed uint64) (found, cost float64) {
+// returns the true throughput at the chosen load, and the sum of the loads of all runs, with which their cost grows. If blind
+// is set, the search cannot predict the capacity, because it does not see the utilization.
+func searchOnCPU(t *testing.T, m, demand model, blind bool, seed uint64) (found, cost float64) {
 	t.Helper()
 	p, err := NewPeak(peakRun(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if former {
-		p.UseFormerRule()
+	if blind {
+		p.next = func() []probe {
+			all := p.estimates()
+			for i := range all {
+				all[i].utilization = 0
+			}
+			return p.rule.next(all.upToFailure())
+		}
 	}
 	// Valid runs would take most of the test's time.
 	p.runAt = func(load, i int) (spec.Run, error) { return spec.Run{Clients: load, Seed: rng.Seed(i + 1)}, nil }
@@ -80,7 +87,7 @@ func TestPeakThatAResourceLimits(t *testing.T) {
 		name          string
 		model, demand model
 		best          float64
-		cost          float64 // the most, relative to that of the former rule
+		cost          float64 // the most, relative to that of a blind search
 	}{
 		{"queueing", repairman(0.001, 0.25), fixed, 1000, 0.8},
 		{"sharp knee", func(n float64) float64 { return min(3*n, 1000) }, fixed, 1000, 0.8},
@@ -92,18 +99,18 @@ func TestPeakThatAResourceLimits(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			const trials = 20
-			var found, cost, formerFound, formerCost float64
+			var found, cost, blindFound, blindCost float64
 			for seed := range uint64(trials) {
 				x, n := searchOnCPU(t, c.model, c.demand, false, seed)
 				found, cost = found+x/trials, cost+n
 				x, n = searchOnCPU(t, c.model, c.demand, true, seed)
-				formerFound, formerCost = formerFound+x/trials, formerCost+n
+				blindFound, blindCost = blindFound+x/trials, blindCost+n
 			}
-			if found < 0.95*c.best || found < 0.99*formerFound {
-				t.Errorf("a mean of %.0f/s: want within 5%% of %.0f/s, and within 1%% of the former rule's %.0f/s", found, c.best, formerFound)
+			if found < 0.95*c.best || found < 0.99*blindFound {
+				t.Errorf("a mean of %.0f/s: want within 5%% of %.0f/s, and within 1%% of a blind search's %.0f/s", found, c.best, blindFound)
 			}
-			if cost > c.cost*formerCost {
-				t.Errorf("the runs cost %.2f times those of the former rule: want at most %v", cost/formerCost, c.cost)
+			if cost > c.cost*blindCost {
+				t.Errorf("the runs cost %.2f times those of a blind search: want at most %v", cost/blindCost, c.cost)
 			}
 		})
 	}

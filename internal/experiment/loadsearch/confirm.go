@@ -8,7 +8,7 @@ import (
 	"interleave/internal/analysis/peakload"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/exit"
-	"interleave/reports"
+	"interleave/internal/render/summary"
 	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -102,7 +102,7 @@ func intervalOf(m metric.Metric, results []*result.Result) result.Interval {
 }
 
 // outcome returns the highest load that holds, and the lowest above it at which the condition was met on any seeds.
-func (c *confirmation) outcome() reports.Limit {
+func (c *confirmation) outcome() summary.Limit {
 	limit := c.limit.boundary()
 	limit.Carried, limit.At = 0, nil
 	for _, p := range slices.Backward(c.curve) {

@@ -27,7 +27,7 @@ type estimate struct {
 	undecided   bool // the load is excluded only because its runs are too short to show that it is stable
 	saturated   bool // a resource is saturated
 	backingOff  bool // most clients wait to retry
-	// utilization is that of the busiest resource, or 0 if the search is not to use it.
+	// utilization is that of the busiest resource.
 	utilization float64
 	// pressure is the highest utilization of a resource, or the share of latency that conflicts take if that is more.
 	pressure float64

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/experiment/seeds"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -21,23 +22,21 @@ const limitResolution = 100
 // Near that boundary, noise decides which loads pass, so a confirmation follows.
 type Limit struct {
 	Search
-	confirmation *confirmation // nil if the search has none
+	confirmation *confirmation
 	condition    *reports.Condition
 	setting      string // clients, or rate in an open loop
 	start        int
 	runs         []spec.Run // They differ only in their seed.
 }
 
-// NewLimits returns a search for each group of runs that differ only in their seed. The runs are those of s.
-func NewLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
+// NewLimits returns a search for each group of runs that differ only in their seed.
+func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
 	var all []*Limit
 	starts := map[string]bool{} // the rows, without their load
 	for _, row := range seeds.Group(runs) {
 		l := &Limit{condition: condition, setting: "clients", start: min(row[0].Clients, MaxLoad), runs: row}
 		l.next, l.runAt = l.probes, l.runOnSeed
-		if s.ConfirmsSearches() {
-			l.confirmation = newConfirmation(l)
-		}
+		l.confirmation = newConfirmation(l)
 		unloaded := row[0]
 		if unloaded.Rate > 0 {
 			l.setting, l.start, unloaded.Rate = "rate", min(max(1, int(unloaded.Rate)), MaxLoad), 1
@@ -62,29 +61,23 @@ func NewLimits(s *spec.Spec, runs []spec.Run, condition *reports.Condition) ([]*
 
 // Searches returns what Run must complete for the limit to be known.
 func (l *Limit) Searches() []*Search {
-	if l.confirmation == nil {
-		return []*Search{&l.Search}
-	}
 	return []*Search{&l.Search, &l.confirmation.Search}
 }
 
 // Tried returns the results on the given seeds, which form a sweep over the load, and any result of the confirmation
 // that failed.
 func (l *Limit) Tried() []*reports.Result {
-	tried := l.Results()
-	if l.confirmation != nil {
-		tried = append(tried, slices.DeleteFunc(l.confirmation.Results(), func(r *reports.Result) bool { return !r.Verdict.Failed() })...)
-	}
-	return tried
+	failed := slices.DeleteFunc(l.confirmation.Results(), func(r *reports.Result) bool { return !r.Verdict.Failed() })
+	return append(l.Results(), failed...)
 }
 
 // Outcome returns the limit, as far as it is known.
-func (l *Limit) Outcome() reports.Limit {
+func (l *Limit) Outcome() summary.Limit {
 	limit, c := l.boundary(), l.confirmation
-	if c != nil && len(c.curve) > 0 {
+	if len(c.curve) > 0 {
 		limit = c.outcome()
 	}
-	limit.Provisional = limit.Confirmed == nil && (l.probes() != nil || c != nil && c.probes() != nil)
+	limit.Provisional = limit.Confirmed == nil && (l.probes() != nil || c.probes() != nil)
 	if limit.Provisional { // The given seeds show a load below the lowest that has failed on any.
 		for _, p := range l.curve {
 			if p.load < limit.Passed {
@@ -96,8 +89,8 @@ func (l *Limit) Outcome() reports.Limit {
 }
 
 // boundary returns the limit on the given seeds.
-func (l *Limit) boundary() reports.Limit {
-	limit := reports.Limit{Load: l.setting}
+func (l *Limit) boundary() summary.Limit {
+	limit := summary.Limit{Load: l.setting}
 	for _, p := range l.curve {
 		if l.condition.Holds(p.results) {
 			limit.Passed, limit.Beyond = p.load, p.results

@@ -18,7 +18,7 @@ func limitsOf(t *testing.T, bound int, settings ...string) ([]*Limit, error) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return NewLimits(specOf(t, settings...), expand(t, settings...), condition)
+	return NewLimits(expand(t, settings...), condition)
 }
 
 // proportional has a throughput that equals its load.

@@ -29,7 +29,6 @@ type Peak struct {
 	subjectTo string
 	condition metric.Conjunction // subjectTo, parsed
 	base      spec.Run           // with a number of clients
-	former    bool               // see UseFormerRule
 }
 
 // NewPeak returns the search for a run that has Peak set.
@@ -52,14 +51,10 @@ func NewPeak(r *spec.Run) (*Peak, error) {
 	return p, nil
 }
 
-// UseFormerRule makes the search choose the runs that versions up to 0.9 did, which did not predict the capacity of a
-// resource. REQUIRES: the search has not started.
-func (p *Peak) UseFormerRule() { p.former = true }
-
 // Key is the same for searches that ask for the same runs.
 func (p *Peak) Key() string {
 	r, _ := p.probeRun(1, 0) // Run reports an invalid run
-	return r.Identity() + "\x00" + p.subjectTo + "\x00" + strconv.FormatBool(p.former)
+	return r.Identity() + "\x00" + p.subjectTo
 }
 
 func (p *Peak) probeRun(load, seed int) (spec.Run, error) {
@@ -78,9 +73,6 @@ func (p *Peak) estimates() estimates {
 	all := make(estimates, len(p.curve))
 	for i, pt := range p.curve {
 		all[i] = estimateOf(pt, p.condition)
-		if p.former {
-			all[i].utilization = 0
-		}
 	}
 	return all
 }

@@ -36,8 +36,6 @@ type Job struct {
 	Limit time.Duration `json:"limit,omitempty"`
 	// Peak is attached to the result. The pool sets it once it has found the load of a run that asks for its peak.
 	Peak *result.Peak `json:"peak,omitempty"`
-	// FormerPeakRule makes the pool search for that load as versions up to 0.9 did, so that their peaks can be verified.
-	FormerPeakRule bool `json:"-"`
 }
 
 // NewJob returns the job of r, with the files that r names.

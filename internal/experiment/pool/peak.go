@@ -34,9 +34,6 @@ func ResolvePeaks(jobs []Job, execute ProbeExecutor, onStart func([]*loadsearch.
 		if err != nil {
 			return nil, err
 		}
-		if jobs[i].FormerPeakRule {
-			s.UseFormerRule()
-		}
 		key := s.Key()
 		if jobsOf[key] == nil {
 			searches = append(searches, s)

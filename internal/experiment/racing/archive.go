@@ -126,7 +126,7 @@ func (s *search) evidence(c *candidate) []Seed {
 		return []Seed{retestSeed}
 	}
 	isLong := func(seed Seed) bool { return s.lengths[seed] >= 1 }
-	if s.Former || !slices.ContainsFunc(c.seeds, isLong) {
+	if !slices.ContainsFunc(c.seeds, isLong) {
 		return c.seeds
 	}
 	return slices.DeleteFunc(slices.Clone(c.seeds), func(seed Seed) bool { return !isLong(seed) && c.samples[seed].Rejected == "" })

@@ -126,10 +126,8 @@ func (c *climb) challengers() []*candidate {
 		seeds := len(c.seedsOf(one))
 		deficits[one] = c.deficit(one)
 		indifferenceMargin := float64(indifference * math.Sqrt(float64(seeds))) // the deficit of one that equals the leader
-		shortfall := deficits[one]
-		if c.StopsEarly { // As with automatic seeds, either answer will do for a gain of up to twice the negligible.
-			shortfall += indifferenceMargin
-		}
+		// As with automatic seeds, either answer will do for a gain of up to twice the negligible.
+		shortfall := deficits[one] + indifferenceMargin
 		beaten := seeds > 0 && deficits[one] >= indifferenceMargin && shortfall > float64(decisive*math.Sqrt2*noise)
 		// A single suspect sample may be a false alarm.
 		acceptable := !c.rejected(one) || len(one.seeds) == 1 && one.samples[one.seeds[0]].Rejected == ""

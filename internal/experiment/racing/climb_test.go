@@ -17,19 +17,17 @@ func ridge(p Point) float64 {
 func TestSmallBudgetReachesTheTopOfARidge(t *testing.T) {
 	const searches = 100
 	space := Space{Dimensions: []Dimension{{Size: 9, Default: 8, Ordered: true, Weight: 1}, {Size: 6, Weight: 1}}}
-	misses := map[bool]int{}
-	for _, former := range []bool{false, true} {
-		for i := range searches {
-			o := run(t, Problem{Space: space, Sign: 1, Budget: 40, Lengths: planned, Seed: rng.Seed(i), Former: former}, func(t Trial) Sample {
-				return Sample{Values: []float64{ridge(t.Point) * (1 + 0.03*noise(i, t)/math.Sqrt(t.Length))}}
-			})
-			if ridge(o.Winner.Point) < 0.95*503 {
-				misses[former]++
-			}
+	misses := 0
+	for i := range searches {
+		o := run(t, Problem{Space: space, Sign: 1, Budget: 40, Lengths: planned, Seed: rng.Seed(i)}, func(t Trial) Sample {
+			return Sample{Values: []float64{ridge(t.Point) * (1 + 0.03*noise(i, t)/math.Sqrt(t.Length))}}
+		})
+		if ridge(o.Winner.Point) < 0.95*503 {
+			misses++
 		}
 	}
-	if misses[false] > 3 || misses[true] < 10 {
-		t.Errorf("%d of %d searches miss the top, and %d without the climb; want at most 3, and at least 10", misses[false], searches, misses[true])
+	if misses > 3 {
+		t.Errorf("%d of %d searches miss the top; want at most 3", misses, searches)
 	}
 }
 
@@ -85,23 +83,23 @@ func TestLateChallengerCatchesUp(t *testing.T) {
 
 // The gain is that of the best of nine values over the default, and the noise is 2%.
 func TestStoppingEarlySavesTrialsAndKeepsGainsThatMatter(t *testing.T) {
-	const searches = 100
+	const searches, budget = 100, 80
+	const mostTrials = 4972 * 9 / 10 // Without a gain, searches that never stop early take 4,972 trials.
 	space := Space{Dimensions: []Dimension{{Size: 9, Ordered: true, Weight: 1}}}
 	for _, gain := range []float64{0, 0.08} {
-		trials, misses := map[bool]int{}, 0
-		for _, early := range []bool{false, true} {
-			for i := range searches {
-				value := func(p Point) float64 { return 1 + gain*float64(p[0])/8 }
-				o := run(t, Problem{Space: space, Sign: 1, Budget: 80, Seed: rng.Seed(i), StopsEarly: early}, func(t Trial) Sample {
-					return Sample{Values: []float64{value(t.Point) + 0.02*noise(i, t)}}
-				})
-				if trials[early] += o.Trials; early && value(o.Winner.Point) < (1+gain)*(1-2*indifference) {
-					misses++
-				}
+		trials, misses := 0, 0
+		for i := range searches {
+			value := func(p Point) float64 { return 1 + gain*float64(p[0])/8 }
+			o := run(t, Problem{Space: space, Sign: 1, Budget: budget, Seed: rng.Seed(i)}, func(t Trial) Sample {
+				return Sample{Values: []float64{value(t.Point) + 0.02*noise(i, t)}}
+			})
+			trials += o.Trials
+			if value(o.Winner.Point) < (1+gain)*(1-2*indifference) {
+				misses++
 			}
 		}
-		if misses > searches/20 || gain == 0 && 10*trials[true] > 9*trials[false] {
-			t.Errorf("gain %v: %d searches miss it; %d trials, and %d without stopping early", gain, misses, trials[true], trials[false])
+		if misses > searches/20 || gain == 0 && trials > mostTrials {
+			t.Errorf("gain %v: %d searches miss it, after %d trials", gain, misses, trials)
 		}
 	}
 }
@@ -109,7 +107,7 @@ func TestStoppingEarlySavesTrialsAndKeepsGainsThatMatter(t *testing.T) {
 func TestANegligibleGainIsNotConfirmedUnlessTheDefaultIsInfeasible(t *testing.T) {
 	space := Space{Dimensions: []Dimension{{Size: 2, Weight: 1}}}
 	for bound, want := range map[float64]int{0: 0, 100.5: 1} {
-		p := Problem{Space: space, Sign: 1, Budget: 40, StopsEarly: true, Constraints: []Constraint{{Sign: 1, Offset: bound}}}
+		p := Problem{Space: space, Sign: 1, Budget: 40, Constraints: []Constraint{{Sign: 1, Offset: bound}}}
 		o := run(t, p, func(t Trial) Sample { return Sample{Values: []float64{100 + float64(t.Point[0]) + 0.1*noise(0, t)}} })
 		if o.Winner.Point[0] != want || o.Discarded != nil {
 			t.Errorf("at least %v: the winner is %+v, want [%d]", bound, o.Winner, want)

@@ -12,8 +12,6 @@ type Lengths struct {
 	Shortest float64 // of screening trials; at most 1
 	Longest  float64 // that noise can call for in the climb and the confirmation; at least 1
 	Limit    float64 // of trials that replace others which were too short; 0 if there are to be none
-	// If Unplanned is set, the climb and the confirmation always have the length Longest.
-	Unplanned bool
 }
 
 const (
@@ -59,7 +57,7 @@ func (s *search) failsProbe(g goal, c *candidate, short []Seed, limit int) bool 
 // The plan assumes that variance is inversely proportional to length. It never depends on the samples of the stage
 // that it plans, so the intervals of that stage need no correction for optional stopping.
 func (s *search) planLength(g goal, field []*candidate, seeds []Seed) float64 {
-	if len(seeds) < 2 || s.Lengths.Unplanned {
+	if len(seeds) < 2 {
 		return s.Lengths.Longest
 	}
 	excess := variation(field, g.metric, seeds) / finalNoise // by this factor, the standard deviation is too large

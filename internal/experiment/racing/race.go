@@ -47,9 +47,6 @@ func (s *search) optimize(g goal, limit int) (best *candidate, length float64) {
 	if races > 0 {
 		ranked = s.chooseFinalists(g, ranked)
 	}
-	if s.Former {
-		return s.finalRace(g, ranked, anchors, seeds, limit)
-	}
 	return s.climbFrom(g, ranked, anchors, seeds, limit)
 }
 
@@ -58,10 +55,7 @@ func (s *search) optimize(g goal, limit int) (best *candidate, length float64) {
 func (s *search) divide(trials int) (races, final int) {
 	const trialsPerRace, fewestShortRaces = 20, 3
 	scale := bits.Len(uint(len(s.Space.Dimensions)))
-	forNeighbours, fewestRaces := s.Space.adjacent(), 0
-	if s.Former {
-		forNeighbours, fewestRaces = 0, 1
-	}
+	forNeighbours := s.Space.adjacent()
 	if s.screeningLength < 1 {
 		// A trial of the climb costs as much as several short ones, which find more by trying new points.
 		final = max(trials/12, 3*finalists)
@@ -72,7 +66,7 @@ func (s *search) divide(trials int) (races, final int) {
 		s.screeningLength = 1
 	}
 	final = min(trials/5+forNeighbours, trials*3/5)
-	if races = min(2+scale, max((trials-final)/trialsPerRace, fewestRaces)); races == 0 {
+	if races = min(2+scale, max((trials-final)/trialsPerRace, 0)); races == 0 {
 		final = trials * 3 / 5
 	}
 	return races, final

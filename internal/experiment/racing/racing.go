@@ -39,10 +39,6 @@ type Problem struct {
 	// TooShort reports whether the trials of a point on the first so many fresh seeds need to be longer. It is called
 	// only if Lengths.Limit is set.
 	TooShort func(p Point, seeds int) bool
-	// If Former is set, the search asks for the trials that it did up to release 0.8.
-	Former bool
-	// If StopsEarly is set, the search spends no trials on gains that are near the negligible, even if its budget has room.
-	StopsEarly bool
 }
 
 // MinBudget returns the smallest budget for a number of constraints of kind OfBest.
@@ -128,7 +124,7 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 	}
 	fresh := freshSeeds(p.Budget)
 	forAblation := min(3*fresh, p.Budget/8)
-	if len(p.Space.Dimensions) == 1 && !p.Former {
+	if len(p.Space.Dimensions) == 1 {
 		forAblation = 0 // Resetting the only setting gives the default.
 	}
 	limit := p.Budget - 1 - fresh*(2+len(relative)) - forAblation
@@ -143,7 +139,7 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		main.constraints = append(main.constraints, i)
 	}
 	winner, length := s.optimize(main, limit-min(len(p.Space.Dimensions), limit/20))
-	if p.StopsEarly && s.gainsNothing(winner, main) {
+	if s.gainsNothing(winner, main) {
 		winner = s.base
 	}
 	length = s.lengthFor(length, winner, s.base)

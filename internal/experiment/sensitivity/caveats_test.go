@@ -80,17 +80,14 @@ func TestABiasedShortWindowIsReplaced(t *testing.T) {
 	}
 }
 
-// The spec of a stored analysis must not ask for runs that its release did not execute.
 func TestAnUnsteadyScreeningIsRetested(t *testing.T) {
-	for version, want := range map[string]sensreport.Outcome{"0.7.0": sensreport.Untested, "0.8.0": sensreport.Robust} {
-		r := analyze(t, twoProtocols+" --version "+version, varying("pipeline"), noisy(pipelined(0.7, func(r *spec.Run, out *reports.Result) {
-			if !r.ExtendsRequests() {
-				unsteady(r, out)
-			}
-		})))
-		if got := r.Questions[0].Outcome(); got != want {
-			t.Errorf("version %s: got the outcome %v, want %v", version, got, want)
+	r := analyze(t, twoProtocols, varying("pipeline"), noisy(pipelined(0.7, func(r *spec.Run, out *reports.Result) {
+		if !r.ExtendsRequests() {
+			unsteady(r, out)
 		}
+	})))
+	if got := r.Questions[0].Outcome(); got != sensreport.Robust {
+		t.Errorf("got the outcome %v, want %v", got, sensreport.Robust)
 	}
 }
 

@@ -34,7 +34,6 @@ func (q *question) confirm() error {
 
 // addFreshSeeds doubles the seeds of each candidate until its lead holds, it is hopeless, or it gets a verdict.
 func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
-	stopsEarly := q.sampler.spec.StopsSearchesEarly()
 	for seeds := 1; seeds <= freshSeeds; seeds *= 2 {
 		var samples []sample
 		q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) { samples = append(samples, t.confirmPair(p, seeds)...) })
@@ -43,7 +42,7 @@ func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
 			c := q.confirmation(t, p)
-			futile := stopsEarly && c.isFutile()
+			futile := c.isFutile()
 			switch alpha, tested := q.look(c); {
 			case seeds == 1 && !futile: // One seed can only show that more are useless.
 			case c.leads(rank.Alpha):
@@ -63,14 +62,12 @@ func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 // look returns the two-sided error rate at which a confirmation is tested on the seeds that it has, and whether it is tested.
 // The looks are a group sequential test, whose error rates add up to q.alpha.
 func (q *question) look(c *comparison) (alpha float64, tested bool) {
-	switch seeds := len(c.scores); {
-	case !q.sampler.spec.StopsSearchesEarly():
-		return q.alpha, seeds == freshSeeds
-	case seeds == freshSeeds:
+	seeds := len(c.scores)
+	if seeds == freshSeeds {
 		return (1 - interimShare) * q.alpha, true
-	default: // A win over a row that collapses needs no test, so it spends nothing.
-		return interimShare * q.alpha, seeds == freshSeeds/2 || seeds > 1 && c.alwaysCollapses()
 	}
+	// A win over a row that collapses needs no test, so it spends nothing.
+	return interimShare * q.alpha, seeds == freshSeeds/2 || seeds > 1 && c.alwaysCollapses()
 }
 
 // chooseWindows lets a trial be confirmed with the short window if all its reversals are large, in the screening and
@@ -87,7 +84,7 @@ func (q *question) chooseWindows() error {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 		isSmall := max(short.score(), full.score()) > -largeScore
 		dependsOnWindow := short.a.Ranked() != full.a.Ranked() || full.b.Unsteady()
-		wouldBeRetested := q.sampler.spec.StopsSearchesEarly() && needsFullLength(short.test().Caveats)
+		wouldBeRetested := needsFullLength(short.test().Caveats)
 		switch {
 		case full.score() > tieScore && short.score() > -largeScore:
 			*f = inconclusive(full)
@@ -101,9 +98,6 @@ func (q *question) chooseWindows() error {
 // retest repeats at full length the reversals that a short window may have biased, and the findings that it has left
 // untested. The analysis chose that window itself, so the user should not have to correct it.
 func (q *question) retest() error {
-	if !q.sampler.spec.RetestsShortRuns() {
-		return nil
-	}
 	for _, combinations := range []bool{false, true} { // A reversal by one part makes the retest of a combination needless.
 		for _, t := range q.trials {
 			if (t.parts != nil) == combinations {
@@ -124,7 +118,7 @@ func (q *question) reopen(t *trial) {
 		f, fullLength := &t.findings[lead], t.confirmation == fresh && t.isConfirmed(p)
 		switch {
 		case fullLength, !f.untested && f.state != reversed, !needsFullLength(f.caveats):
-		case q.sampler.spec.StopsSearchesEarly() && t.hasPartIn(lead, reversed):
+		case t.hasPartIn(lead, reversed):
 			*f = finding{state: refused}
 		default:
 			f.state, reopened = candidate, true

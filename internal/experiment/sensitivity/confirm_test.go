@@ -9,7 +9,6 @@ import (
 
 func livelocks(_ *spec.Run, out *reports.Result) { out.Verdict = reports.VerdictLivelocked }
 
-// Each case has the same answer as in 0.10.0, whose stored analyses must still get all their runs.
 func TestAConfirmationEndsWhenItsAnswerIsKnown(t *testing.T) {
 	unchanged := func(*spec.Run, *reports.Result) {}
 	for name, c := range map[string]struct {
@@ -39,19 +38,17 @@ func TestAConfirmationEndsWhenItsAnswerIsKnown(t *testing.T) {
 			}
 		}, "", 2},
 	} {
-		for version, want := range map[string]int{"0.10.0": freshSeeds, "0.11.0": c.seeds} {
-			seeds := 0
-			r := analyze(t, twoProtocols+" --requests 2000 --version "+version, varying("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
-				pipelined(c.factor, c.rival)(r, out)
-				if r.Pipeline && r.Protocol == "2pl" {
-					if c.leader(r, out); r.Seed <= seedsPerBlock+freshSeeds {
-						seeds++
-					}
+		seeds := 0
+		r := analyze(t, twoProtocols+" --requests 2000", varying("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
+			pipelined(c.factor, c.rival)(r, out)
+			if r.Pipeline && r.Protocol == "2pl" {
+				if c.leader(r, out); r.Seed <= seedsPerBlock+freshSeeds {
+					seeds++
 				}
-			}))
-			if got := reversalsOf(r); got != c.reversal || seeds != want {
-				t.Errorf("%s, version %s: got %q after %d fresh seeds, want %q after %d", name, version, got, seeds, c.reversal, want)
 			}
+		}))
+		if got := reversalsOf(r); got != c.reversal || seeds != c.seeds {
+			t.Errorf("%s: got %q after %d fresh seeds, want %q after %d", name, got, seeds, c.reversal, c.seeds)
 		}
 	}
 }
@@ -70,10 +67,8 @@ func TestACombinationIsNotRetestedIfAPartIsEnough(t *testing.T) {
 			out.Throughput /= 2
 		}
 	})
-	for version, want := range map[string]int{"0.10.0": 2, "0.11.0": 1} {
-		r := analyze(t, twoProtocols+" --version "+version, varying("pipeline", "fsync=1ms"), execute)
-		if len(r.Reversals) != want || r.Reversals[0].Flags != "--pipeline" {
-			t.Errorf("version %s: got %s, want %d reversals", version, reversalsOf(r), want)
-		}
+	r := analyze(t, twoProtocols, varying("pipeline", "fsync=1ms"), execute)
+	if len(r.Reversals) != 1 || r.Reversals[0].Flags != "--pipeline" {
+		t.Errorf("got %s, want only the reversal by --pipeline", reversalsOf(r))
 	}
 }

@@ -167,6 +167,7 @@ func (q *question) loadReport(reversals, tieLeads []sensreport.Reversal) *sensre
 	}
 	given := l.alternative(l.given).From
 	out := &sensreport.Load{Setting: l.setting, From: given, To: given, Status: sensreport.NotTried}
+	out.NoPeak = slices.ContainsFunc(q.given.runs, hasNoPeak)
 	steps := slices.Clone(l.down)
 	slices.Reverse(steps)
 	statuses := map[sensreport.Status]bool{}
@@ -193,6 +194,11 @@ func (q *question) loadReport(reversals, tieLeads []sensreport.Reversal) *sensre
 		out.SetWinner(tieLeads)
 	}
 	return out
+}
+
+// hasNoPeak reports whether a run has settings that a search for its peak load refuses. The run may be nil.
+func hasNoPeak(r *spec.Run) bool {
+	return r != nil && (r.DedicatedClients || r.HasFaults() || r.PerClient > 0 || r.Phases() != nil)
 }
 
 func meanLatency(r *result.Result) float64 { return float64(r.Latency.MeanNS) }

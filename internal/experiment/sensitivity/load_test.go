@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/sensreport"
+	"interleave/internal/base/layout"
 	"interleave/internal/render/senstext"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -83,4 +84,24 @@ func TestATakeoverEndsTheSearchOverLoad(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 	wantText(t, r, senstext.Brief, "Load (6 to 400 clients): see the table.", "occ overtakes 2pl --clients 400 2.", "occ overtakes to --clients 400")
+}
+
+func TestPeaksAreAdvisedOnlyWherePossible(t *testing.T) {
+	for flags, advised := range map[string]bool{"": true, " --per-client 50": false, " --duration 2s --fault pause:n1@500ms+50ms": false} { // order: each is checked alone
+		r := analyze(t, twoProtocols+flags, varying("fsync"), noisy(func(*spec.Run, *reports.Result) {}))
+		var stored strings.Builder
+		if err := r.WriteJSON(&stored); err != nil {
+			t.Fatal(err)
+		}
+		// Release 0.11 did not store the field.
+		old, err := sensreport.Read([]byte(strings.NewReplacer(`"no_peak"`, `"unknown"`, `"version": "`+r.Version, `"version": "0.11.0`).Replace(stored.String())))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range []*sensreport.Report{r, old} {
+			if text := senstext.Text(r, layout.Styler{}, 200, senstext.Full); !strings.Contains(text, "Load (") || strings.Contains(text, "at their peaks") != advised {
+				t.Errorf("%q, version %s: %s", flags, r.Version, text)
+			}
+		}
+	}
 }

@@ -151,7 +151,7 @@ func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
 	})
 	// A search must fail if every seed misses the bound. That is so even if a transient has no confidence interval, or one
 	// very long latency stretches the interval beyond the bound.
-	missesLatency := !check.Holds && m.Unit == metric.Time && reference == nil && !g.former
+	missesLatency := !check.Holds && m.Unit == metric.Time && reference == nil
 	if !value.Known() || unanimous && missesLatency {
 		return unanimous
 	}

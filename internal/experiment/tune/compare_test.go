@@ -22,7 +22,7 @@ func readBack(t *testing.T, r *tunereport.Report) *tunereport.Report {
 	if err := r.WriteJSON(&stored); err != nil {
 		t.Fatal(err)
 	}
-	read, err := ReadReport(stored.Bytes())
+	read, err := tunereport.Read(stored.Bytes())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -124,19 +124,19 @@ func TestReadReportRestoresTheText(t *testing.T) {
 	if err := report.WriteJSON(&stored); err != nil {
 		t.Fatal(err)
 	}
-	if read, err := ReadReport(stored.Bytes()); err != nil || textOf(read) != textOf(report) {
+	if read, err := tunereport.Read(stored.Bytes()); err != nil || textOf(read) != textOf(report) {
 		t.Errorf("the text differs, or: %v", err)
 	}
 }
 
-// Whatever ReadReport accepts can be printed and drawn.
+// Whatever tunereport.Read accepts can be printed and drawn.
 func FuzzReadReport(f *testing.F) {
 	const config = `{"settings":"mpl=2","metrics":{"throughput":{"mean":5,"half_width":1},"p99":{"mean":9,"half_width":2}},"constraints":[{"metric":"p99","value":9}]}`
 	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"caveats":[{"kind":"hidden-group"},{"kind":"new"}],"best":[{"status":"improved","seeds":5,` +
 		`"default":` + config + `,"tuned":` + config + `,"discarded":` + config + `,"change":{"mean":-1},"failures":[{}],` +
 		`"effects":[{"seeds":2,"corrected_change":{"p99":{"mean":-3,"half_width":1}}}],"explored":[{"means":{"throughput":4,"p99":800}}]}]}`))
 	f.Fuzz(func(t *testing.T, text []byte) {
-		r, err := ReadReport(text)
+		r, err := tunereport.Read(text)
 		if err != nil {
 			return
 		}

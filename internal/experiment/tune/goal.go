@@ -27,7 +27,6 @@ type goal struct {
 	constraints []racing.Constraint
 	texts       []string // by constraint
 	given       int      // the first so many constraints are the user's, the rest safeguards
-	former      bool     // the spec is of release 0.8 or earlier, whose stored searches must repeat
 }
 
 func newGoal(o *Options, runs ...spec.Run) (*goal, error) {
@@ -136,7 +135,7 @@ func (g *goal) hidden(r *reports.Result) (by outcome.Outcome) {
 	return by
 }
 
-// These are the reasons for rejecting a run whose backlog grows. Up to version 0.8, both were called unstable.
+// These are the reasons for rejecting a run whose backlog grows.
 const unstable, tooShort = "unstable", "too short"
 
 func backlogGrows(reason string) bool { return reason == unstable || reason == tooShort }
@@ -156,7 +155,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 	switch {
 	case state.Failure != nil:
 		s.Rejected = string(r.Verdict)
-	case state.Has(outcome.Unstable), state.Has(outcome.TooShort) && g.former:
+	case state.Has(outcome.Unstable):
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"

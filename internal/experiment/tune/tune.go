@@ -68,10 +68,9 @@ type Options struct {
 
 // Plan is a search for each protocol and each combination of swept settings.
 type Plan struct {
-	goal       *goal
-	budget     int
-	searches   []*tuning
-	stopsEarly bool // see spec.Spec.StopsSearchesEarly
+	goal     *goal
+	budget   int
+	searches []*tuning
 }
 
 // tuning tunes one protocol under one combination of settings.
@@ -110,7 +109,6 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	g.former = !s.ConfirmsSearches()
 	vary, err := parseVariations(s, runs, o.Vary)
 	switch least := racing.MinBudget(g.references()); {
 	case err != nil:
@@ -124,7 +122,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with tune: add them to the command that it prints")
 	}
-	p := &Plan{goal: g, budget: o.Budget, stopsEarly: s.StopsSearchesEarly()}
+	p := &Plan{goal: g, budget: o.Budget}
 	for _, row := range search.Rows(s, runs, parts.Is) {
 		r := row.Runs[0]
 		if err := search.CheckMetrics(&r, g.metrics...); err != nil {
@@ -250,7 +248,7 @@ type stepper struct {
 func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
 	problem := racing.Problem{
 		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
-		Budget: p.budget, Seed: s.base.Seed, Lengths: s.windows.Lengths, Former: p.goal.former, StopsEarly: p.stopsEarly,
+		Budget: p.budget, Seed: s.base.Seed, Lengths: s.windows.Lengths,
 		TooShort: func(point racing.Point, seeds int) bool {
 			return needsLongerRuns(steady.Of(s.freshRuns(point, seeds)...))
 		},

@@ -42,12 +42,9 @@ func newWindows(s *spec.Spec, r *spec.Run, g *goal) windows {
 	}
 	w := windows{standard: r.Requests, automatic: s.GivenFor(r, "extend")}
 	if !w.automatic {
-		w.Longest = longestWindow
+		w.Longest, w.Limit = longestWindow, windowLimit
 	}
-	if !w.automatic && s.ConfirmsSearches() {
-		w.Limit = windowLimit
-	}
-	if w.Unplanned = s.FixesTuningWindows(); w.Unplanned || s.GivenFor(r, "requests") || !suitsShortWindows(r, g) {
+	if s.GivenFor(r, "requests") || !suitsShortWindows(r, g) {
 		return w
 	}
 	if w.Shortest = shortestWindow; r.Rate == 0 {

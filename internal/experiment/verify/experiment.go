@@ -100,7 +100,6 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 		if stored.RaftModel {
 			jobs[i].Mode = pool.OnModel
 		}
-		jobs[i].FormerPeakRule = upgrade.UsedFormerPeakRule(stored)
 	}
 	results, err := v.Execute(ctx, jobs)
 	if ctx.Err() != nil {

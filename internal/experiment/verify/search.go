@@ -1,18 +1,20 @@
 package verify
 
 import (
+	"encoding/json"
 	"io/fs"
+	"maps"
+	"math"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
-	"interleave/sim"
 )
 
 // storedSearch is a finished search under verification.
@@ -63,11 +65,13 @@ func (e *experiment) readSearches(kinds []store.Kind) error {
 }
 
 // reproduceSearches derives the report of each search from the repeated runs, and compares its files with the
-// stored ones. It returns the lines that say what was found.
+// stored ones. It returns the lines that say what was found. The searches of another release are not repeated.
 func (e *experiment) reproduceSearches(v *Verifier, results []*reports.Result) (summary string, _ error) {
-	if e.madeByOtherRelease() {
-		// The report has the values of its own release. They equal the repeated ones, unless they were redefined since.
-		results = e.stored
+	if e.madeByOtherRelease() { // It may have chosen the runs by other rules.
+		for _, s := range e.searches {
+			summary += hanging("", s.kind.ReportFile()+" matches its checksum; only Interleave "+input.Printable(e.stored[0].Version)+" can derive it again from the runs")
+		}
+		return summary, nil
 	}
 	byName, used := map[string]*reports.Result{}, map[string]bool{}
 	for i, name := range e.names {
@@ -79,7 +83,7 @@ func (e *experiment) reproduceSearches(v *Verifier, results []*reports.Result) (
 			return byName[name], nil
 		})
 		if err != nil {
-			return "", e.notDerived(s, err.Error())
+			return "", notDerived(s, err.Error())
 		}
 		lines, err := e.compareSearch(s, files)
 		if err != nil {
@@ -94,38 +98,52 @@ func (e *experiment) reproduceSearches(v *Verifier, results []*reports.Result) (
 }
 
 // notDerived returns the error for a search whose runs were reproduced, but not its report.
-func (e *experiment) notDerived(s storedSearch, reason string) error {
-	if e.madeByOtherRelease() {
-		return e.needsItsRelease("%s reproduces the runs, but derives another %s from them", sim.Version, s.kind.ReportFile())
-	}
+func notDerived(s storedSearch, reason string) error {
 	return mismatchf("%s does not follow from its request and the runs: %s", s.kind.ReportFile(), input.PrintableLines(reason))
 }
 
 // compareSearch compares the stored files of a search with the derived ones. Another build may render them
-// differently and add fields to the JSON, but must agree on every stored field that has not been corrected since.
+// differently and add fields to the JSON, but must agree on every stored field.
 func (e *experiment) compareSearch(s storedSearch, derived map[string]string) (summary string, _ error) {
 	report := s.kind.ReportFile()
 	stored, now := s.files[report], derived[report]
 	onlyRuns := s.kind == store.Limits // Its JSON has only the runs, which have been compared.
-	version := sim.Version
-	if e.madeByOtherRelease() {
-		version = e.stored[0].Version
-	}
-	corrected, same := upgrade.SameReport(s.kind.Name, version, stored, now)
-	if stored != now && (!e.otherSource || !onlyRuns && !same) {
-		return "", e.notDerived(s, firstDifferentLine(stored, now))
+	if stored != now && (!e.otherSource || !onlyRuns && !sameReport(stored, now)) {
+		return "", notDerived(s, firstDifferentLine(stored, now))
 	}
 	changed, err := e.compareFiles(s.kind.SumsFile(), s.files, derived)
 	if err != nil {
 		return "", err
 	}
-	summary = report + " derived again from the runs: identical results\n"
-	if corrected != nil {
-		// The other files show the corrected values too, so they differ in more than their rendering.
-		return summary + hanging("  except for fields that a later release corrected: ", input.Printable(strings.Join(corrected, ", "))) +
-			"all stored files match their checksums\n", nil
+	return report + " derived again from the runs: identical results\n" + describeRegenerated(len(derived)-1, changed), nil
+}
+
+// sameReport reports whether a derived JSON report has all results of the stored one. It may have more fields.
+func sameReport(stored, derived string) bool {
+	var was, now any
+	return json.Unmarshal([]byte(stored), &was) == nil && json.Unmarshal([]byte(derived), &now) == nil && agree(was, now)
+}
+
+// agree is sameReport for decoded values.
+func agree(stored, now any) bool {
+	switch stored := stored.(type) {
+	case map[string]any:
+		fields, ok := now.(map[string]any)
+		return ok && !slices.ContainsFunc(slices.Sorted(maps.Keys(stored)), func(key string) bool {
+			isWording := key == "command" || key == "facts" || key == "evidence" || key == "label"
+			return !isWording && !agree(stored[key], fields[key])
+		})
+	case []any:
+		items, ok := now.([]any)
+		return ok && slices.EqualFunc(stored, items, agree)
+	case float64:
+		// Builds may sum a mean in different ways, which changes its last bits.
+		const roundingError = 1e-9
+		x, ok := now.(float64)
+		return ok && math.Abs(x-stored) <= roundingError*max(math.Abs(stored), 1)
+	default:
+		return now == stored
 	}
-	return summary + describeRegenerated(len(derived)-1, changed), nil
 }
 
 // noteUnlisted names the files of dir and of its figures that belong to none of its searches, and so are not verified.

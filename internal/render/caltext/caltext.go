@@ -220,18 +220,19 @@ func Errors(r *calreport.Report, metrics []metric.Metric) layout.Table {
 	return t
 }
 
-// leads says whether the predictions rank the protocols correctly. It is "" if throughput was not compared.
+// leads says whether the predictions rank the protocols correctly. It is "" if throughput was not compared, or the
+// leads were not counted.
 func leads(r *calreport.Report) string {
-	if _, compared := r.Accuracy[result.ThroughputMetric.Name]; !compared {
+	if _, compared := r.Accuracy[result.ThroughputMetric.Name]; !compared || r.Leads == nil {
 		return ""
 	}
-	switch r.Leads {
+	switch *r.Leads {
 	case calreport.Leads{}:
 		return "No two predicted rows compare protocols under the same conditions."
 	case calreport.Leads{Tied: r.Leads.Tied}:
 		return "No throughput lead over 20% was measured or predicted."
 	default:
-		return "Throughput leads over 20%: " + LeadsText(r.Leads)
+		return "Throughput leads over 20%: " + LeadsText(*r.Leads)
 	}
 }
 

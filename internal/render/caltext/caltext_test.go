@@ -113,13 +113,13 @@ func TestTextOfLeads(t *testing.T) {
 		leads calreport.Leads
 		want  string
 	}{
-		{r.Leads, "0 of 2 right, 2 missed, 0 reversed; 0 false"},
+		{*r.Leads, "0 of 2 right, 2 missed, 0 reversed; 0 false"},
 		{calreport.Leads{Right: 400, Missed: 300, Reversed: 200, False: 100, Tied: 7}, "over 20%: 400 of 900 right, 300 missed, 200 reversed; 100 false"},
 		{calreport.Leads{False: 1, Tied: 2}, "; 1 false"},
 		{calreport.Leads{Tied: 2}, "No throughput lead over 20%"},
 		{calreport.Leads{}, "No two predicted rows"},
 	} {
-		r.Leads = c.leads
+		r.Leads = &c.leads
 		if text := Text(r, layout.Styler{}, layout.ScreenWidth, Brief); !strings.Contains(text, c.want) {
 			t.Errorf("want %q:\n%s", c.want, text)
 		}

@@ -22,7 +22,7 @@ func Answer(r *sensreport.Report, wording message.Renderer) answer.Answer {
 }
 
 func answerIn(r *sensreport.Report, detail Detail) answer.Answer {
-	a := answer.Answer{Sentence: sentence(r, detail), Facts: answer.StoredFacts(r.Facts, r.Version)}
+	a := answer.Answer{Sentence: sentence(r, detail), Facts: r.Facts}
 	a.Critical, a.Caveats = caveatsOf(r.Questions, detail)
 	t := answer.Table{Heads: []string{"protocol", r.Title, "against the next", "under the alternatives"}, Names: 1, Prose: 2}
 	undecided := 0

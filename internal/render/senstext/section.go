@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/sensreport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
@@ -119,8 +118,8 @@ func loadText(q *sensreport.Question, above []answer.Part, detail Detail) string
 		outcome = "the ranking holds"
 	}
 	text := fmt.Sprintf("Load (%s to %s %s): %s.", l.From, l.To, unit, outcome)
-	if slices.ContainsFunc([]string{"dedicated-clients", "phases", "fault", "crash", "per-client"}, shell.ParseCommand(q.Command).Has) {
-		return text // These allow no search for the peak.
+	if l.NoPeak {
+		return text
 	}
 	comparison := message.Either(message.Text("use simulate run"), message.Text("choose the task “Compare”"))
 	return detail.Wording.Sprintf("%s To compare the protocols at their peaks, %v with %v.", text, comparison, advice)

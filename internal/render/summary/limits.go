@@ -45,12 +45,15 @@ type LoadSearch struct {
 }
 
 // Text returns the shared settings, any failures and the table of limits.
-func (s *LoadSearch) Text(p prose.Printer) string {
+func (s *LoadSearch) Text(p prose.Printer) string { return s.TextAround(s.Table(p.Width), p) }
+
+// TextAround is like Text, with the given table.
+func (s *LoadSearch) TextAround(table string, p prose.Printer) string {
 	if len(s.Runs) == 0 {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	return prose.Sections(sc.settingsLine(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
+	return prose.Sections(sc.settingsLine(), sc.failures(), table, ranktext.OwnSettingLines(sc.Comparison, p.Width),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
@@ -120,6 +123,9 @@ func (s *LoadSearch) Records() (records []result.LoadLimit) {
 		}
 		for _, r := range l.At {
 			record.Commands = append(record.Commands, r.Command)
+		}
+		for _, r := range l.Beyond {
+			record.TooHighCommands = append(record.TooHighCommands, r.Command)
 		}
 		for i, value := range l.Confirmed {
 			if value.Known() {

@@ -40,7 +40,7 @@ func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
 }
 
 func (w writer) answer() answer.Answer {
-	a := answer.Answer{Sentence: strings.TrimSuffix(w.verdict()+"; "+w.leader(), "; ") + ".", Facts: answer.StoredFacts(w.Facts, w.Version)}
+	a := answer.Answer{Sentence: strings.TrimSuffix(w.verdict()+"; "+w.leader(), "; ") + ".", Facts: w.Facts}
 	t := answer.Table{Heads: []string{"protocol", "chosen settings", "default", "tuned", "change", "result"}, Names: 2, Prose: 1}
 	var all caveat.List
 	for _, group := range w.Scenarios() {

@@ -1,70 +1,46 @@
-package tune
+package tunereport
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"math"
 	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/reportjson"
 	"interleave/internal/base/units"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
-// MaxReportBytes bounds the JSON of a report. A search of the default budget takes about 20 kB.
-const MaxReportBytes = 256 << 20
-
-// ReadReport reads what Report.WriteJSON wrote, in this release or an earlier one.
-func ReadReport(text []byte) (*tunereport.Report, error) {
-	r := &tunereport.Report{}
-	if err := reportjson.Read(text, r, 1, tunereport.FormatVersion); err != nil {
+// Read reads what Report.WriteJSON wrote, in this release or an earlier one.
+func Read(text []byte) (*Report, error) {
+	r := &Report{}
+	if err := reportjson.Read(text, r, 1, FormatVersion); err != nil {
 		return nil, err
 	}
-	if err := checkMagnitudes(text); err != nil {
+	if err := reportjson.CheckMagnitudes(text); err != nil {
 		return nil, err
 	}
-	r.FormatVersion = tunereport.FormatVersion
+	r.FormatVersion = FormatVersion
 	r.Version = cmp.Or(r.Version, "0.3.0") // the first release that had tune
+	r.Facts = reportjson.FactsOr(r.Facts, r.Version)
 	return r, restore(r)
 }
 
-// checkMagnitudes refuses numbers that no run produces, and that no axis can be scaled to.
-func checkMagnitudes(text []byte) error {
-	d := json.NewDecoder(bytes.NewReader(text))
-	for {
-		token, err := d.Token()
-		if errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return reportjson.DecodingError(err)
-		}
-		if x, ok := token.(float64); ok && x != 0 && (math.Abs(x) > 1e100 || math.Abs(x) < 1e-100) {
-			return fmt.Errorf("the number %g is out of range", x)
-		}
-	}
-}
-
 // restore validates a decoded report and sets its formatting functions, which JSON omits.
-func restore(r *tunereport.Report) error {
+func restore(r *Report) error {
 	if len(r.Metrics) < 2 || len(r.Best) == 0 {
 		return fmt.Errorf("metrics has %d entries and best has %d: want at least 2 and 1", len(r.Metrics), len(r.Best))
 	}
 	formats := map[string]func(float64) string{"": units.Percent} // of the safeguard on lost requests
-	known := reports.KnownMetrics()
+	known := result.KnownMetrics()
 	for i := range r.Metrics {
 		stored := &r.Metrics[i]
 		m, err := known.ParseStored(stored.Name)
 		if err != nil {
 			return fmt.Errorf("metrics: %w", err)
 		}
-		if stored.Unit == tunereport.Time { // the name of an unknown counter does not tell
+		if stored.Unit == Time { // the name of an unknown counter does not tell
 			m.Unit = metric.Time
 		}
 		stored.Title, stored.Format, formats[stored.Name] = cmp.Or(stored.Title, m.Title()), m.Format, m.Format
@@ -74,11 +50,11 @@ func restore(r *tunereport.Report) error {
 		if !b.Status.Valid() {
 			return fmt.Errorf("best %d: status %q is unknown", i+1, b.Status)
 		}
-		for _, c := range []*tunereport.Configuration{&b.Default, &b.Tuned, b.Discarded} {
+		for _, c := range []*Configuration{&b.Default, &b.Tuned, b.Discarded} {
 			if c == nil {
 				continue
 			}
-			lacks := func(m tunereport.Metric) bool {
+			lacks := func(m Metric) bool {
 				v, ok := c.Metrics[m.Name]
 				return !ok || v.Mean < 0 || v.Half < 0 && v.Half != stats.NoInterval
 			}
@@ -92,6 +68,6 @@ func restore(r *tunereport.Report) error {
 			}
 		}
 	}
-	r.Upgrade()
+	r.upgrade()
 	return nil
 }
