@@ -9,8 +9,13 @@ import (
 
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
 )
+
+func hasReadAborted(a *controltest.Attempt) bool {
+	return slices.ContainsFunc(a.From, func(writer *controltest.Attempt) bool { return writer.Outcome == txnproto.Aborted })
+}
 
 // The committed transactions of random runs are serializable, whatever else has been
 // aborted. Who waits for whom it has read from has read nothing that was taken back; who
@@ -30,12 +35,17 @@ func TestBasicRandomRuns(t *testing.T) {
 					res := r.Isolation
 					late := r.Stats().Extra["unrecoverable"]
 					found := slices.ContainsFunc(res.Counts, func(n history.Count) bool { return n.Kind == history.G1a })
+					// A shard also counts a read-only branch that it has committed, if another shard then aborts the attempt.
+					overcounted := late > 0 && !found && slices.ContainsFunc(r.PartlyCommitted(), hasReadAborted)
 					// What a lost leader knew is not counted.
-					if changes == 0 && (late > 0) != found {
+					if changes == 0 && (late > 0) != found && !overcounted {
 						t.Fatalf("seed %d: %d commits are unrecoverable, and the checker says %v", seed, late, res)
 					}
 					for name, n := range r.Stats().Extra { // order: sums by name
 						sum[name] += n
+					}
+					if overcounted {
+						sum["overcounted runs"]++
 					}
 					sum["cascade"] += uint64(r.Aborts()[txnproto.Cascade])
 				}

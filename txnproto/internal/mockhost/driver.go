@@ -289,6 +289,17 @@ func (d *Driver) Aborts() map[txnproto.AbortReason]int {
 	return counts
 }
 
+// PartlyCommitted returns the aborted attempts that a controller has finished as committed. That happens to a branch that has
+// only read, and ends before the decision.
+func (d *Driver) PartlyCommitted() (attempts []*Attempt) {
+	for _, c := range d.callLog {
+		if c.kind == callFinish && c.outcome == txnproto.Committed && d.all[c.txn-1].Outcome == txnproto.Aborted {
+			attempts = append(attempts, d.all[c.txn-1])
+		}
+	}
+	return attempts
+}
+
 // Stuck lists the branches that wait.
 func (d *Driver) Stuck() []txnproto.TxnID {
 	var ids []txnproto.TxnID
