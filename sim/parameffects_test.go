@@ -71,7 +71,6 @@ var paramCases = map[string]string{
 	"update-lock":          "u",
 	"node-keys":            "1 " + ranges,
 	"purge-delay":          "1s " + ranges,
-	"calvin.commit":        "two-phase logic=client",
 
 	"innodb_rollback_on_timeout": "true param=innodb_lock_wait_timeout=100us " + seats,
 	"innodb.server":              "mysql",

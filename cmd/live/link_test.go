@@ -2,6 +2,7 @@ package live
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/cmd/internal/weblink"
@@ -52,4 +53,21 @@ func FuzzParseLink(f *testing.F) {
 			t.Fatalf("%+v: goal and exercise disagree", l)
 		}
 	})
+}
+
+func TestLinkWithRemovedSettingsOpens(t *testing.T) {
+	link, err := ParseLink("#protocol=calvin&logic=client&distribution=moving-hotspot&hot-set=per-client&stopping-rule=v1&param=commit=two-phase&version=0.11.0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, runs, err := link.Open()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if notes := s.Notes(); len(runs) != 1 || runs[0].Commit != "two-phase" || len(notes) != 1 || !strings.HasSuffix(notes[0], "hot-set=per-client stopping-rule=v1") {
+		t.Errorf("%d runs such as %s, and the notes %q", len(runs), runs[0].Command(), notes)
+	}
+	if got, want := LinkTo(s).String(), "protocol=calvin&distribution=moving-hotspot&logic=client&commit=two-phase"; got != want {
+		t.Errorf("the new link is %s, want %s", got, want)
+	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/live"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
@@ -37,7 +38,7 @@ func newArchive(link live.Link) *archive {
 	for _, s := range link.Settings {
 		if s.Name == weblink.DefaultsField {
 			a.request.Defaults = s.Value
-		} else {
+		} else if !settingtable.IsRetired(s.Name) {
 			a.request.Settings = append(a.request.Settings, s.Name+"="+s.Value)
 		}
 	}

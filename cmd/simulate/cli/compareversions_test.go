@@ -35,7 +35,9 @@ func TestCompareWithAnEarlierRelease(t *testing.T) {
 		if identical == 8 {
 			want = "8 runs, identical to the baseline"
 		}
-		if out := repeat(pinned); !strings.Contains(out, want) || strings.Contains(out, "settings that differ") {
+		// The version pins everything but the former rule for starvation, which leaves the events as they are.
+		const formerRule = "settings that differ: starvation-rule late → overtaken The results"
+		if out := repeat(pinned); !strings.Contains(out, want) || strings.Contains(strings.Replace(out, formerRule, "", 1), "settings that differ") {
 			t.Errorf("with the version pinned: %s", out)
 		}
 		out := repeat(regexp.MustCompile(`(?m)^(version:|#).*\n`).ReplaceAllString(pinned, ""))

@@ -109,21 +109,6 @@ func TestAnyNumericDimensionGivesCurves(t *testing.T) {
 	}
 }
 
-func TestPinnedVersionKeepsFileNames(t *testing.T) {
-	const prefix = "throughput-workload-param-hot-data-0.03-hot-ops-"
-	for text, want := range map[string]string{
-		hotSpec:                prefix + "0.2 " + prefix + "0.4 " + prefix + "0.6",
-		hotSpec + "x: hot-ops": "throughput",
-		"distribution: [uniform, hotspot]\nworkload-param: {hot-ops: [0.2, 0.5]}\nops: [2, 3]": "throughput-hotspot-keys-workload-param-hot-ops-0.2 " +
-			"throughput-hotspot-keys-workload-param-hot-ops-0.5 throughput-uniform-keys-workload-param",
-		"protocol: calvin\ndistribution: uniform\nparam: {epoch: [1ms, 2ms, 3ms]}\nclients: [2, 4]": "throughput",
-	} {
-		if _, got := figuresOf(t, "version: 0.6.0\n"+text, ""); got != want {
-			t.Errorf("%s\ngot %s, want %s", text, got, want)
-		}
-	}
-}
-
 func TestWidthAndScaleAreStoredWithTheSweep(t *testing.T) {
 	t.Chdir(t.TempDir())
 	wantOutput(t, briefRun+"--protocol 2pl --ops 1,2 --figure-width 120mm --y-scale log --out o", exitOK)

@@ -193,8 +193,12 @@ func TestStoredConditionalSettings(t *testing.T) {
 func TestStoredSweepWithMergedRuns(t *testing.T) {
 	enterReleases(t, "0.10.0")
 	wantOutput(t, "verify 0.10.0/idle-sweep", exitOK, "3 runs reproduced: identical events and metrics")
-	stored := stdoutOf(t, "report", "0.10.0/idle-sweep", "--format", "json")
-	wantValues(t, stored, stdoutOf(t, "run", "--spec", "0.10.0/idle-sweep/spec.yaml", "--format", "json"), ".runs[].digest")
+	stored, errs, _ := command(nil, "", "report", "0.10.0/idle-sweep", "--format", "json")
+	then := jsonValues(t, stored)[".runs[].digest"]
+	now := jsonValues(t, stdoutOf(t, "run", "--spec", "0.10.0/idle-sweep/spec.yaml", "--format", "json"))[".runs[].digest"]
+	if errs != "" || len(then) != 3 || len(now) != 4 || slices.ContainsFunc(now, func(digest any) bool { return !slices.Contains(then, digest) }) {
+		t.Errorf("the spec gives the digests %v, want the stored %v with one repeated, and no note: %s", now, then, errs)
+	}
 }
 
 func TestStoredSweepsOverSeeds(t *testing.T) {
@@ -256,7 +260,12 @@ func TestStoredHistories(t *testing.T) {
 
 func TestStoredLinks(t *testing.T) {
 	eachRelease(t, "link.txt", func(t *testing.T, path string) {
-		wantOutput(t, "run --link "+oneLine(fileText(t, path)), exitOK, "results match the link")
+		want := []string{"results match the link"}
+		if filepath.Dir(path) == "0.2.0" { // This link gives no lengths, and that release did not extend them.
+			want = []string{"ignoring former rules", "extend=none", `results differ from the link, which is from version "0.2.0"`}
+			wantOutput(t, "run --link "+strings.Replace(oneLine(fileText(t, path)), "#", "#extend=none&", 1), exitOK, "results match the link")
+		}
+		wantOutput(t, "run --link "+oneLine(fileText(t, path)), exitOK, want...)
 	})
 }
 

@@ -23,13 +23,11 @@ func TestOutWritesFigures(t *testing.T) {
 		}
 	}
 	wantOutput(t, "verify o --parallel 1", exitOK, "files regenerated: identical contents")
-	for _, text := range []string{"figures: none", "version: 0.3.0"} {
-		dir := t.TempDir()
-		if err := os.WriteFile("a.yaml", []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		if wantOutput(t, run+" --spec a.yaml --out "+dir, exitOK); store.Exists(dir, "figures") {
-			t.Errorf("%s: figures were written", text)
-		}
+	dir := t.TempDir()
+	if err := os.WriteFile("a.yaml", []byte("figures: none"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if wantOutput(t, run+" --spec a.yaml --out "+dir, exitOK); store.Exists(dir, "figures") {
+		t.Error("figures were written despite figures: none")
 	}
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"os"
 	"testing"
 
 	"interleave/internal/experiment/store"
@@ -20,12 +19,7 @@ func TestAnyPercentile(t *testing.T) {
 	wantOutput(t, "report new --require p98<1s --format csv-wide", exitOK, ",latency_p98_ns")
 	wantOutput(t, "report new --require p98.1<1s", exitFailed, "undefined (a run needs 53 commits)")
 	wantOutput(t, "run --clients peak --subject-to p99.9999<1s", exitBadInput, "needs 2,000,000 requests")
-
-	if err := os.WriteFile("old.yaml", []byte("version: 0.6.0"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	wantOutput(t, run+"--spec old.yaml --out old", exitOK)
-	if !store.Exists("new", "figures/latency-cdf.pdf") || store.Exists("old", "figures/latency-cdf.pdf") || !store.Exists("old", "figures/latency.pdf") {
-		t.Error("want latency-cdf among the default figures of the current version only")
+	if !store.Exists("new", "figures/latency-cdf.pdf") {
+		t.Error("want latency-cdf among the default figures")
 	}
 }

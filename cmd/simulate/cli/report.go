@@ -166,7 +166,7 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 
 // noteFormerDefaults warns that the stored commands of an earlier version now select other runs.
 func (cmd *reportCommand) noteFormerDefaults(version string) {
-	cmd.env.notef("defaults have changed since version %s: to reproduce its results, add --defaults %[1]s to their commands", version)
+	cmd.env.notef("defaults have changed since version %s: to repeat its experiments, add --defaults %[1]s to their commands", version)
 }
 
 // mergeResults reads the runs of all paths, without duplicates. It returns them as they were stored, because the JSON,

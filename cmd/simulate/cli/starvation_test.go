@@ -34,7 +34,7 @@ func TestOverloadMeetsNoBoundOnStarvation(t *testing.T) {
 
 func TestRulesOfStarvationAreNeverCompared(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for file, args := range map[string]string{"new.json": "", "old.json": "--defaults 0.8.0"} {
+	for file, args := range map[string]string{"new.json": "", "old.json": "--starvation-rule late"} {
 		out, errs, code := command(sim.Run, "", strings.Fields("run "+fairQueue+"--clients 60 --format json "+args)...)
 		if err := os.WriteFile(file, []byte(out), 0o600); code != 0 || err != nil {
 			t.Fatalf("exit %d, %v: %s", code, err, errs)

@@ -45,7 +45,7 @@ func TestResolve(t *testing.T) {
 		{all, "Backoff_Max,nodes", "[backoff-max][machines]"},
 		{all, "victim 2pl.detect=off", "[2pl.victim 2pl-basic.victim][2pl.detect]"},
 		{all, "commit", "[commit]"},
-		{parameters, "commit", "[calvin.commit]"},
+		{parameters, "commit", "commit is refused"},
 		{parameters, "fsync", "fsync is refused"},
 		{parameters, "fsnyc", `"fsnyc" is unknown (did you mean "fsync"?): want a parameter`},
 		{all, "occ.victim", `"occ.victim" is unknown (did you mean "2pl.victim"?): want anything`},

@@ -51,7 +51,6 @@ param:
 #  bamboo.reads-wound: "false"
 #  bamboo.retire-ops: "0"
 #  bamboo.timestamp: request
-#  calvin.commit: default
 #  calvin.epoch: 10ms
 #  calvin.locks: shared
 #  cockroach.max-offset: 500ms
@@ -256,10 +255,9 @@ workload-param:
 #start-spread: 1ms # the clients of a closed loop start at random times within this interval, so that they do not run in lockstep
 #extend: both # what to extend until the run reaches steady state: warmup, requests, both or none (default: whichever of the two is not given)
 #run-length: single # size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)
-#stopping-rule: v2 # the rule that chooses automatic lengths and tests for steady state: v2, or v1, the default with collapse-guard and up to version 0.8
 #max-virtual-time: 1h # limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound
 #seed: 1 # random seed; the same spec and seed reproduce a run exactly; auto starts with 3 seeds, and uses up to 24 where the winner is open
-#starvation-rule: overtaken # which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after and up to version 0.8
+#starvation-rule: overtaken # which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after
 #starvation-attempts: 10 # attempts above which a request counts in the metric starved_by_attempts
 #check: true # check the history against the isolation level that the protocol guarantees
 #check-window: 0 # minimum number of recent transactions that the isolation check retains; the verdict does not depend on it; 0 = automatic
