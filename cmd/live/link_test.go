@@ -67,7 +67,7 @@ func TestLinkWithRemovedSettingsOpens(t *testing.T) {
 	if notes := s.Notes(); len(runs) != 1 || runs[0].Commit != "two-phase" || len(notes) != 1 || !strings.HasSuffix(notes[0], "hot-set=per-client stopping-rule=v1") {
 		t.Errorf("%d runs such as %s, and the notes %q", len(runs), runs[0].Command(), notes)
 	}
-	if got, want := LinkTo(s).String(), "protocol=calvin&distribution=moving-hotspot&logic=client&commit=two-phase"; got != want {
+	if got, want := LinkTo(s).String(), "protocol=calvin&distribution=moving-hotspot&logic=client&commit=two-phase&defaults=0.11.0"; got != want {
 		t.Errorf("the new link is %s, want %s", got, want)
 	}
 }

@@ -166,18 +166,40 @@ func RunFiles(dir string, log io.Writer) (files []string, planned bool, err erro
 	if len(own) == 0 || err != nil {
 		return others, false, err
 	}
-	others = slices.DeleteFunc(others, func(name string) bool {
-		// Another version may have expanded the spec into runs that this one refuses, or does not tell apart.
-		_, ofOtherVersion := runOfOtherVersion(filepath.Join(dir, name))
-		if ofOtherVersion {
-			own = append(own, name)
-		}
-		return ofOtherVersion
-	})
+	own, others = adoptOtherVersions(dir, own, others)
 	if len(others) > 0 {
 		fmt.Fprintf(log, "simulate: note: %s: ignored %s not in %s, such as %s\n", dir, units.Plural(len(others), "run"), SpecFile, input.Printable(others[0]))
 	}
 	return own, true, nil
+}
+
+// adoptOtherVersions moves the files that another version wrote from others to own, unless they are copies. That version
+// may have expanded the spec into runs that this one refuses, or does not tell apart.
+func adoptOtherVersions(dir string, own, others []string) (_, _ []string) {
+	if len(others) == 0 {
+		return own, nil
+	}
+	seen := map[string]bool{}
+	isNew := func(name string) bool {
+		r, _, err := ReadRun(filepath.Join(dir, name))
+		if err != nil || r.Version == sim.Version || seen[string(r.Spec)] {
+			return false
+		}
+		seen[string(r.Spec)] = true
+		return true
+	}
+	for _, name := range own {
+		isNew(name)
+	}
+	var ignored []string
+	for _, name := range others {
+		if isNew(name) {
+			own = append(own, name)
+		} else {
+			ignored = append(ignored, name)
+		}
+	}
+	return own, ignored
 }
 
 // plannedIn returns the runs of the comparison in a directory, those that are missing too, and
