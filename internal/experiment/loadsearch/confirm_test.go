@@ -78,7 +78,7 @@ func TestRunsOfTheConfirmation(t *testing.T) {
 		{"seed 9,3 warmup 1s", "5 runs from seed 10: 18000 requests"},
 		{"seed 1..8", "8 runs from seed 9: 18000 both"},
 		{"requests 300", "5 runs from seed 2: 300 warmup"},
-		{"version 0.8.0", "none"},
+		{"version 0.8.0", "5 runs from seed 2: 18000 both"},
 	} {
 		got := "none"
 		if _, fresh := confirmed(t, "clients 1 rate 1000 "+c[0], proportional); fresh != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/reportjson"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
@@ -19,7 +20,7 @@ func (h *history) answer(top row) answer.Answer {
 		night.Caveats = slices.DeleteFunc(slices.Clone(night.CaveatSentences), func(s string) bool { return slices.Contains(night.Critical, s) })
 	}
 	a := answer.Answer{
-		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: answer.StoredFacts(night.Facts, night.Simulator),
+		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: reportjson.FactsOr(night.Facts, night.Simulator),
 		Tables: []answer.Table{resultsOf(&night, h.night(night.Baseline))}, Critical: night.Critical, Caveats: night.remarks(),
 	}
 	if len(h.entries) == 1 && !top.failed() { // Nothing has been compared yet.

@@ -25,7 +25,7 @@ func TestWinnerSurvivesShortRuns(t *testing.T) {
 		{"", all, "mpl=4", tunereport.Improved, "--requests 6000"},
 		{" --requests 2000", one, "mpl=4", tunereport.NotSignificant, "tune with --requests 7000"},
 		{" --requests 2000", all, "", tunereport.Unchanged, "mpl=4 may be better, but its runs are too short to show whether it is stable; repeat simulate tune with --requests 7000"},
-		{" --version 0.8.0", one, "", tunereport.Unchanged, "The search chose mpl=4, but its runs are too short"},
+		{" --version 0.8.0", one, "mpl=4", tunereport.Improved, "--requests 6000"},
 	} {
 		report, _ := tuned(t, "--protocol occ"+c.flags, Options{Budget: 60, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
 			if r.MPL == 0 {

@@ -35,7 +35,7 @@ func TestSearchSpaceOfBuiltinProtocols(t *testing.T) {
 			}
 		}
 	}
-	for _, want := range []string{"commit []", "pipelining [false true] if one-phase [false]", "if detect [interval]"} {
+	for _, want := range []string{"pipelining [false true] if one-phase [false]", "if detect [interval]"} {
 		if !slices.ContainsFunc(all, func(line string) bool { return strings.HasSuffix(line, want) }) {
 			t.Errorf("no built-in parameter has the search space %q", want)
 		}

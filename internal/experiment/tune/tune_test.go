@@ -199,7 +199,7 @@ func TestRunLengths(t *testing.T) {
 		{" --classes a:9:ops=4;b:1:ops=8", Options{SubjectTo: []string{"b.p99 < 1s"}}, []string{"2000 warmup", "5000 warmup", "5000 both"}},
 		{" --max-attempts 3", Options{}, []string{"2000 warmup", "5000 both"}},
 		{"", Options{Minimize: "deadlocks"}, []string{"5000 warmup"}},
-		{" --version 0.5.0", Options{}, []string{"2000 warmup", "5000 warmup", "5000 both"}},
+		{" --version 0.5.0", Options{}, []string{"300 warmup", "2000 warmup", "5000 both"}},
 		{" --requests 700", Options{}, []string{"700 warmup"}},
 		{" --requests 700 --extend both", Options{}, []string{"700 warmup", "700 both"}},
 	} {

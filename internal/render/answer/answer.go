@@ -20,14 +20,6 @@ type Answer struct {
 	Caveats  []string // the other findings that qualify it
 }
 
-// StoredFacts returns the facts that a report has stored. One from before version 0.9 has only its version.
-func StoredFacts(facts []string, version string) []string {
-	if facts == nil {
-		return []string{"simulated", "Interleave " + version}
-	}
-	return facts
-}
-
 // Shows reports whether a table has a row of the series.
 func (a Answer) Shows(series string) bool {
 	return slices.ContainsFunc(a.Tables, func(t Table) bool {
