@@ -105,22 +105,22 @@ func isCurrent(page string, examples []consoleExample, changedInputs []string) b
 	return true
 }
 
-// changedExamples returns the directories under examples in which the checkout has changed or removed a file. It
-// returns directories because a spec or a program may read the files beside it.
-func changedExamples(t *testing.T, published fs.FS) (dirs []string) {
+// changedExamples returns the entries of the directory examples that the checkout has changed or removed. A change in a
+// subdirectory counts for all of it, because its programs import each other.
+func changedExamples(t *testing.T, published fs.FS) (changed []string) {
 	err := fs.WalkDir(published, "examples", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
 		if current, err := os.ReadFile(filepath.Join(checkout, name)); err != nil || string(current) != textIn(t, published, name) {
-			dirs = append(dirs, filepath.Dir(name))
+			changed = append(changed, strings.Join(strings.Split(name, "/")[:2], "/"))
 		}
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return dirs
+	return changed
 }
 
 func textIn(t *testing.T, tree fs.FS, name string) string {
