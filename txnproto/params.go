@@ -20,7 +20,7 @@ import (
 //	Name        string
 //	Kind        ParamKind
 //	Default     string
-//	Help        string          one line, which does not repeat Requires or Deprecated
+//	Help        string          one line, which does not repeat Requires
 //	Choices     []string        the allowed values of a ParamChoice, or typical values of a
 //	                            ParamString, which can then be swept by giving a list of values
 //	Min, Max    float64         the bounds of a ParamInt, ParamFloat or ParamDuration (in
@@ -32,8 +32,6 @@ import (
 //	Requires    ParamCondition  the parameter has an effect only if this holds; otherwise a value gets
 //	                            a note, and tune does not vary it; the zero value always holds
 //	Needs       []*ParamNeed    further conditions for an effect, such as those on the run's settings
-//	Deprecated  string          if not empty, the parameter is deprecated and tune leaves it out;
-//	                            it says what to use instead, such as "use --commit"
 //	Alternatives []string       the plausible values that simulate sensitivity tries; if it is nil, a
 //	                            protocol's parameter gets every choice, or a quarter and four times its
 //	                            default, and a workload's parameter stays fixed
@@ -43,7 +41,7 @@ import (
 //
 // Its methods are:
 //
-//	Description() string        the line of help to show: Help, preceded by Deprecated and Requires
+//	Description() string        the line of help to show: Help, preceded by Requires
 //	Allowed() string            describes the valid values, for help and error messages
 //	Canonical(v string) string  the canonical spelling of a value, such as 1ms for 1000us; an
 //	                            invalid value is returned unchanged

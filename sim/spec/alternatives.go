@@ -349,7 +349,7 @@ func (p *parameter) alternative(value string) Alternative {
 func (p *parameter) usualAlternatives(r *Run) (all []Alternative) {
 	values := p.Alternatives
 	switch {
-	case p.Deprecated != "" || !p.active:
+	case !p.active:
 		return nil
 	case values != nil:
 	case p.Kind == param.Choice:

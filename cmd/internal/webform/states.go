@@ -149,7 +149,7 @@ func parametersOf(runs []spec.Run, setting string) (all []Parameter) {
 	add := func(prefix string, params []param.Param) {
 		for _, p := range params {
 			shown := Parameter{prefix + p.Name + "=" + p.Default, p.Help}
-			if p.Deprecated == "" && !slices.Contains(all, shown) && !slices.Contains(spec.RunSettings(), prefix+p.Name) {
+			if !slices.Contains(all, shown) && !slices.Contains(spec.RunSettings(), prefix+p.Name) {
 				all = append(all, shown)
 			}
 		}

@@ -57,9 +57,7 @@ func resolve(in *document, r Request, protocol string) (c *Controls, s settings,
 		}
 	}
 	for _, p := range declared {
-		if p.Deprecated == "" || s.params[p.Name] != "" {
-			c.Params = append(c.Params, Param{Name: p.Name, Help: p.Description(), Default: p.Default, Value: s.params[p.Name], Choices: choicesOf(p)})
-		}
+		c.Params = append(c.Params, Param{Name: p.Name, Help: p.Description(), Default: p.Default, Value: s.params[p.Name], Choices: choicesOf(p)})
 	}
 	return c, s, warnings
 }

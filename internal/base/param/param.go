@@ -28,12 +28,11 @@ type Param struct {
 	Choices []string
 	Min     float64 // lower bound of a number or a duration (in nanoseconds)
 	Max     float64 // upper bound; if both are 0, numbers are unbounded and durations end at MaxDuration
-	Help    string  // one line, which does not repeat Requires or Deprecated
+	Help    string  // one line, which does not repeat Requires
 	Dist    bool    // the String is a distribution of durations, and can be swept
 
 	MinOpen, MaxOpen bool      // Min or Max, respectively, is an exclusive bound (Float only)
 	Requires         Condition // the parameter has an effect only if this holds; the zero value always holds
-	Deprecated       string    // if not empty, the parameter is deprecated, and this says what to use instead
 	// Needs has further conditions for the parameter to have an effect. Unlike Requires, they are not part of its help.
 	Needs []*Need
 	// Alternatives are the plausible values that simulate sensitivity tries. If it is nil, a protocol's parameter
@@ -89,16 +88,12 @@ func (c Condition) String() string {
 	return c.Param + "=" + c.Value
 }
 
-// Description returns the line of help to show: Help, preceded by Deprecated and Requires.
+// Description returns the line of help to show: Help, preceded by Requires.
 func (d Param) Description() string {
-	text := d.Help
-	if d.Requires.Param != "" {
-		text = "with " + d.Requires.String() + ": " + text
+	if d.Requires.Param == "" {
+		return d.Help
 	}
-	if d.Deprecated != "" {
-		text = "deprecated: " + d.Deprecated + "; " + text
-	}
-	return text
+	return "with " + d.Requires.String() + ": " + d.Help
 }
 
 // Allowed describes the valid values, for help and error messages.

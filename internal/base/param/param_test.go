@@ -8,11 +8,9 @@ import (
 
 func TestDescription(t *testing.T) {
 	for want, d := range map[string]Param{
-		"help":                               {},
-		"with mode=fast: help":               {Requires: Condition{Param: "mode", Value: "fast"}},
-		"with shards above 1: help":          {Requires: Condition{Param: "shards", Value: "1", Above: true}},
-		"deprecated: use x; help":            {Deprecated: "use x"},
-		"deprecated: use x; with a=on: help": {Deprecated: "use x", Requires: Condition{Param: "a", Value: "on"}},
+		"help":                      {},
+		"with mode=fast: help":      {Requires: Condition{Param: "mode", Value: "fast"}},
+		"with shards above 1: help": {Requires: Condition{Param: "shards", Value: "1", Above: true}},
 	} {
 		if d.Help = "help"; d.Description() != want {
 			t.Errorf("got %q, want %q", d.Description(), want)

@@ -152,7 +152,6 @@ var settingRules = map[string]rule{
 var protocolRules = map[string]rule{
 	"detect":           sometimes("interval wait probe").withChance(0.5), // off leaves deadlocks unresolved
 	"conflict":         often("first-committer"),
-	"commit":           excluded("deprecated"),
 	"enable_indexscan": excluded("full scans of the pgbench tables take minutes"),
 	"plan":             excluded("random lock orders deadlock by design"),
 	// The checks demand most of the strongest level, which is not the default.

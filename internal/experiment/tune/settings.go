@@ -125,11 +125,11 @@ func policySettings(r *spec.Run) (all []setting) {
 	return all
 }
 
-// excluded reports whether a value is tried only if --vary lists it. Besides deprecated parameters,
-// this covers detect=off, which would win whenever a run happens to have no deadlock, and the
+// excluded reports whether a value is tried only if --vary lists it. This
+// covers detect=off, which would win whenever a run happens to have no deadlock, and the
 // parameter server, which selects a different product.
 func excluded(d txnproto.Param, value string) bool {
-	return d.Deprecated != "" || d.Name == "detect" && value == "off" || d.Name == "server"
+	return d.Name == "detect" && value == "off" || d.Name == "server"
 }
 
 func numeric(d txnproto.Param) bool {

@@ -52,14 +52,12 @@ func TestSearchSpaceFollowsTheDeclarations(t *testing.T) {
 		{Name: "batch", Kind: txnproto.ParamInt, Default: "1", Min: 0, Max: 8},
 		flag("typed", txnproto.ParamCondition{Param: "lock-mode", Value: "a"}),
 		flag("above", txnproto.ParamCondition{Param: "batch", Value: "6", Above: true}),
-		{Name: "old", Kind: txnproto.ParamBool, Default: "false", Deprecated: "use typed"},
 	}
 	want := []string{
 		"lock-mode [a b-c]",
 		"batch [0 1 2 3 4 5 6 7 8]",
 		"typed [false true] if lock-mode [a]",
 		"above [false true] if batch [7 8]",
-		"old []",
 	}
 	if got := describeSettings(paramSettings(&p)); !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)

@@ -95,7 +95,7 @@ func valuesOf(r spec.Run) (c command) {
 		if !given {
 			value = p.Default
 		}
-		if value != "" && p.Deprecated == "" {
+		if value != "" {
 			c = append(c, "param="+p.Name+"="+value)
 		}
 	}
