@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/aymanbagabas/go-udiff"
-
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/sql/sqltext"
@@ -29,31 +27,51 @@ func scriptDiffs(r *spec.Run, scripts []pgbench.File) string {
 			continue
 		}
 		fmt.Fprintf(&b, "\n  %s\n", f.Name)
-		writeDiff(&b, printable(old), printable(f.Text))
+		writeDiff(&b, printableLines(old), printableLines(f.Text))
 	}
 	return b.String()
 }
 
-// printable returns the lines of a script as a terminal can show them. Each ends with a line feed.
-func printable(text string) string {
-	return input.PrintableLines(strings.ReplaceAll(strings.TrimSpace(text), "\t", "    ")) + "\n"
+func printableLines(text string) []string {
+	lines := strings.Split(strings.TrimSpace(text), "\n")
+	for i, line := range lines {
+		lines[i] = input.Printable(strings.ReplaceAll(line, "\t", "    "))
+	}
+	return lines
 }
 
-// writeDiff writes all lines of a and b. Removed lines begin with -, and added lines with +.
-func writeDiff(w *strings.Builder, a, b string) {
-	styler := layout.StylerFor(&layout.Styled{})
-	write := func(text string, mark func(line string) string) {
-		for line := range strings.Lines(text) {
-			fmt.Fprintf(w, "  %s\n", mark(strings.TrimSuffix(line, "\n")))
+// writeDiff writes a line diff from a to b, which is based on their longest common subsequence.
+// Removed lines begin with -, and added lines with +.
+func writeDiff(w *strings.Builder, a, b []string) {
+	const maxLines = 5000 // The table below needs quadratic space.
+	if max(len(a), len(b)) > maxLines {
+		fmt.Fprintf(w, "    (changes are not shown for scripts of more than %d lines)\n", maxLines)
+		return
+	}
+	// common[i][j] is the length of the longest common subsequence of a[i:] and b[j:].
+	common := make([][]int, len(a)+1)
+	for i := range common {
+		common[i] = make([]int, len(b)+1)
+	}
+	for i := len(a) - 1; i >= 0; i-- {
+		for j := len(b) - 1; j >= 0; j-- {
+			if common[i][j] = max(common[i+1][j], common[i][j+1]); a[i] == b[j] {
+				common[i][j] = common[i+1][j+1] + 1
+			}
 		}
 	}
-	kept := func(line string) string { return "  " + line }
-	at := 0
-	for _, edit := range udiff.Lines(a, b) {
-		write(a[at:edit.Start], kept)
-		write(a[edit.Start:edit.End], func(line string) string { return styler.Bad("- " + line) })
-		write(edit.New, func(line string) string { return styler.Good("+ " + line) })
-		at = edit.End
+	styler := layout.StylerFor(&layout.Styled{})
+	for i, j := 0, 0; i < len(a) || j < len(b); {
+		switch {
+		case i < len(a) && j < len(b) && a[i] == b[j]:
+			fmt.Fprintf(w, "    %s\n", a[i])
+			i, j = i+1, j+1
+		case j == len(b) || i < len(a) && common[i+1][j] >= common[i][j+1]:
+			fmt.Fprintf(w, "  %s\n", styler.Bad("- "+a[i]))
+			i++
+		default:
+			fmt.Fprintf(w, "  %s\n", styler.Good("+ "+b[j]))
+			j++
+		}
 	}
-	write(a[at:], kept)
 }
