@@ -11,6 +11,7 @@ type Error = diag.Error
 // The codes of the errors that come from the simulator, and not from the SQL. Package diag has all codes.
 const (
 	NotSupported  = diag.NotSupported  // 0A000
+	SyntaxError   = diag.SyntaxError   // 42601
 	TooLarge      = diag.TooLarge      // 54000
 	LimitExceeded = diag.LimitExceeded // 53400; a resource limit of the simulator
 )
