@@ -56,7 +56,7 @@ var _ ReplicationHost = (*Cluster)(nil)
 func NewCluster(cfg Config) *Cluster {
 	cfg.Protocol = cfg.Protocol.Under(cfg.Params)
 	if cfg.CommitProtocol == nil {
-		cfg.CommitProtocol = cfg.Commit.Protocol(cfg.Protocol)
+		cfg.CommitProtocol = DefaultCommit(cfg.Protocol)
 	}
 	c := &Cluster{
 		cfg: cfg, loop: cfg.Loop, replicas: make([][]txnproto.NodeID, cfg.Shards), machines: make([][]*shardlog.Machine, cfg.Shards),

@@ -67,9 +67,8 @@ type Config struct {
 
 	Protocol *txnproto.Protocol
 	Params   txnproto.Params
-	// CommitProtocol is the atomic commit protocol. If it is nil, Commit selects a built-in one.
+	// CommitProtocol is the atomic commit protocol. If it is nil, DefaultCommit selects one.
 	CommitProtocol *commit.Protocol
-	Commit         Commit
 	ReadPath       ReadPath
 	// Staleness is the bound of ReadFollower. The clients need the same; see client.Config.
 	Staleness time.Duration

@@ -5,6 +5,7 @@ import (
 	"interleave/nodes/internal/host"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/commit/twophase"
 	"interleave/txnproto/wire"
 )
 
@@ -29,7 +30,7 @@ func (cfg *Config) execution() execution {
 		e.mode = host.Interactive
 	}
 	if e.mode.AtShards() { // no commit protocol runs, so take one that demands nothing of the host
-		e.commit = CommitTwoPhase.Protocol(cfg.Protocol)
+		e.commit = twophase.Protocol
 	}
 	return e
 }

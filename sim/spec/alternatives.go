@@ -38,7 +38,7 @@ func (c Change) Name() string { return cmp.Or(c.Param, c.Setting) }
 // Flag returns the change as a flag of simulate run.
 func (c Change) Flag() string { return c.Message().String() }
 
-// Message returns the change as a reference to its setting. It is part of the simulator's implementation.
+// Message returns the change as a reference to its setting.
 func (c Change) Message() message.Message {
 	name := names.Shown(c.Setting)
 	flag := message.SettingValue(name, shell.Quote(c.argument()))
@@ -61,7 +61,6 @@ type Alternative struct {
 	From    string   // the subject's value in the run, as a number if it has that form
 	Whole   bool     // the subject's values are integers
 	// Enabling says that the accompanying changes only make the subject take effect, and suit any of its values.
-	// It is part of the simulator's implementation.
 	Enabling bool
 }
 
@@ -261,7 +260,7 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 }
 
 // GivenAssumptions returns the settings and parameters that the run r uses, and that Alternatives leaves alone because
-// s gives them, with their values in r. It is part of the simulator's implementation.
+// s gives them, with their values in r.
 func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.variable() && f.usedIn(r) && s.gives(r, Change{Setting: f.Name}) {
@@ -279,7 +278,7 @@ func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 // IsDesignChoice reports whether a change alters the design of the run's protocol, rather than an assumption under
 // which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
 // for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic, and for the parts of
-// a whole system, such as spanner's read path. It is part of the simulator's implementation.
+// a whole system, such as spanner's read path.
 func (r *Run) IsDesignChoice(c Change) bool {
 	protocol := txnproto.MustProtocol(r.Protocol)
 	if c.Setting == "param" {
@@ -291,7 +290,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 	if c.Setting == "commit" {
 		controller := r.controller(protocol)
 		if needsNone := r.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
-			own = nodes.CommitDefault.Protocol(controller).Name
+			own = nodes.DefaultCommit(controller).Name
 		}
 	}
 	if c.Setting == rpcsInFlightName && protocol.Defaults[logWritesName] == writesAsync {

@@ -7,11 +7,13 @@ import (
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/commit/coordinatorlog"
+	"interleave/txnproto/commit/twophase"
 )
 
 // commitNames returns the values of the setting commit.
 func commitNames() []string {
-	names := slices.Clone(nodes.CommitNames)
+	names := []string{commit.Default, twophase.Protocol.Name, coordinatorlog.Protocol.Name}
 	for _, p := range commit.Protocols() {
 		if !slices.Contains(names, p.Name) {
 			names = append(names, p.Name)
@@ -28,7 +30,7 @@ func (r *Run) AtomicCommit() *commit.Protocol {
 	if p, ok := commit.Named(r.Commit); ok {
 		return p
 	}
-	return nodes.CommitDefault.Protocol(r.controller(txnproto.MustProtocol(r.Protocol)))
+	return nodes.DefaultCommit(r.controller(txnproto.MustProtocol(r.Protocol)))
 }
 
 // controller returns the concurrency control protocol p as adapted to the run's parameters and write path.

@@ -263,7 +263,7 @@ func (w *sweep) noteUncovered(all conditionals) {
 }
 
 // ConditionalSettings names the settings and parameters that the spec gives under conditions only, and that therefore
-// follow from its other settings. Expand must have been called. It is part of the simulator's implementation.
+// follow from its other settings. Expand must have been called.
 func (s *Spec) ConditionalSettings() (all []string) {
 	_, supplied := s.conditionals.keys()
 	for _, key := range supplied {
@@ -272,8 +272,7 @@ func (s *Spec) ConditionalSettings() (all []string) {
 	return all
 }
 
-// GivenFor reports whether the spec gives a setting to all runs, or under conditions that its run r meets. It is part of
-// the simulator's implementation.
+// GivenFor reports whether the spec gives a setting to all runs, or under conditions that its run r meets.
 func (s *Spec) GivenFor(r *Run, setting string) bool { return s.givenFor(r).has(setting) }
 
 func (s *Spec) givenFor(r *Run) assignments {

@@ -12,8 +12,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Crash is one planned crash of a node.
-type Crash struct {
+// plannedCrash is one planned crash of a node.
+type plannedCrash struct {
 	Node txnproto.NodeID
 	At   time.Duration // time since the clients started
 	Down time.Duration // time until the node restarts; 0 means never
@@ -21,15 +21,15 @@ type Crash struct {
 
 const crashForm = "NODE@TIME+DOWN, such as n1@300ms+2s, or NODE@TIME for no restart; separate crashes with commas"
 
-// CrashPlan parses and validates the setting crash.
-func (r *Run) CrashPlan() ([]Crash, error) {
+// crashPlan parses and validates the setting crash.
+func (r *Run) crashPlan() ([]plannedCrash, error) {
 	if r.Crash == "" {
 		return nil, nil
 	}
 	if r.Replication != "raft" {
 		return nil, conflictf([]string{"crash", "replication"}, "%q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
 	}
-	var plan []Crash
+	var plan []plannedCrash
 	for _, text := range strings.Split(r.Crash, ",") {
 		c, err := parseCrash(strings.TrimSpace(text), r.Machines)
 		if err != nil {
@@ -46,20 +46,22 @@ func (r *Run) CrashPlan() ([]Crash, error) {
 }
 
 // overlaps reports whether both crashes keep the same node down at some time.
-func (c Crash) overlaps(d Crash) bool {
-	endsBefore := func(a, b Crash) bool { return a.Down > 0 && a.At+a.Down < b.At }
+func (c plannedCrash) overlaps(d plannedCrash) bool {
+	endsBefore := func(a, b plannedCrash) bool { return a.Down > 0 && a.At+a.Down < b.At }
 	return c.Node == d.Node && !endsBefore(c, d) && !endsBefore(d, c)
 }
 
-func (c Crash) until() string {
+func (c plannedCrash) until() string {
 	if c.Down == 0 {
 		return " onwards"
 	}
 	return " to " + (c.At + c.Down).String()
 }
 
-func parseCrash(text string, machines int) (Crash, error) {
-	bad := func() (Crash, error) { return Crash{}, message.ErrorIn("crash", "%q: want %s", text, crashForm) }
+func parseCrash(text string, machines int) (plannedCrash, error) {
+	bad := func() (plannedCrash, error) {
+		return plannedCrash{}, message.ErrorIn("crash", "%q: want %s", text, crashForm)
+	}
 	node, when, ok := strings.Cut(text, "@")
 	number, isNode := strings.CutPrefix(strings.ToLower(node), "n")
 	n, err := strconv.Atoi(number)
@@ -67,13 +69,13 @@ func parseCrash(text string, machines int) (Crash, error) {
 		return bad()
 	}
 	if n < 1 || n > machines {
-		return Crash{}, conflictf([]string{"crash", "machines"}, "%q: there is no node %s: want n1 to n%d", text, node, machines)
+		return plannedCrash{}, conflictf([]string{"crash", "machines"}, "%q: there is no node %s: want n1 to n%d", text, node, machines)
 	}
 	at, down, restarts := strings.Cut(when, "+")
-	c := Crash{Node: txnproto.NodeID(n - 1)}
+	c := plannedCrash{Node: txnproto.NodeID(n - 1)}
 	if c.At, err = time.ParseDuration(input.Duration(at)); err != nil || c.At < 0 {
 		if !restarts && strings.Contains(at, " ") {
-			return Crash{}, message.ErrorIn("crash", "%q: want %s; in a link, write + as %%2B", text, crashForm)
+			return plannedCrash{}, message.ErrorIn("crash", "%q: want %s; in a link, write + as %%2B", text, crashForm)
 		}
 		return bad()
 	}
@@ -83,7 +85,7 @@ func parseCrash(text string, machines int) (Crash, error) {
 		}
 	}
 	if max(c.At, c.Down) > rng.LongestParam {
-		return Crash{}, message.ErrorIn("crash", "%q: want a TIME and a DOWN of at most %s", text, units.Duration(rng.LongestParam))
+		return plannedCrash{}, message.ErrorIn("crash", "%q: want a TIME and a DOWN of at most %s", text, units.Duration(rng.LongestParam))
 	}
 	return c, nil
 }

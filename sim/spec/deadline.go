@@ -70,7 +70,7 @@ func formatDeadlines(given []classValue[time.Duration]) string {
 	return strings.Join(terms, ",")
 }
 
-// AnyDeadline reports whether any of the runs sets a deadline. It is part of the simulator's implementation.
+// AnyDeadline reports whether any of the runs sets a deadline.
 func AnyDeadline(runs ...Run) bool {
 	return slices.ContainsFunc(runs, func(r Run) bool { return r.Deadline != "" })
 }

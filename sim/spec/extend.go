@@ -83,7 +83,7 @@ func (r *Run) canExtend(setting string) bool {
 		return false
 	}
 	finite := r.PerClient > 0 || workloadInfo(r.Workload).Requests > 0
-	return !finite && !r.ChangesOverTime() && !r.HasFaults() && !r.DetectsFailures() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
+	return !finite && !r.changesOverTime() && !r.HasFaults() && !r.DetectsFailures() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
 }
 
 // chooseExtension sets extend in a run whose other settings are chosen. By default, a run extends the

@@ -78,7 +78,7 @@ func (r *Run) FaultShape() fault.Shape {
 
 // FaultPlan returns the validated faults of Crash and Fault as one plan.
 func (r *Run) FaultPlan() (fault.Plan, error) {
-	crashes, err := r.CrashPlan()
+	crashes, err := r.crashPlan()
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +158,7 @@ func (d defaults) faultPlanDuration(r *Run) string {
 		plan, _ := fault.Parse(v)
 		end = max(end, plan.End()+drainTime(plan))
 	}
-	crashes, _ := r.CrashPlan() // an error is reported with the run's validation
+	crashes, _ := r.crashPlan() // an error is reported with the run's validation
 	for _, c := range crashes {
 		end = max(end, c.At+c.Down)
 	}

@@ -103,7 +103,6 @@ func (f *Field) parse(text string) (param.Value, error) {
 }
 
 // HelpMessage returns Help with its references to other settings, for the web UI.
-// It is part of the simulator's implementation.
 func (f *Field) HelpMessage() message.Message { return f.help }
 
 // Allowed describes the valid values, for help and error messages.

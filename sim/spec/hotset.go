@@ -13,9 +13,9 @@ func (r *Run) movesHotSet() bool {
 }
 
 // KeepsHotSet reports whether the hot set of moving-hotspot has not yet moved, after some time and some requests per
-// client. It is part of the simulator's implementation.
+// client.
 func (r *Run) KeepsHotSet(elapsed time.Duration, rounds uint64) bool {
-	if !r.movesHotSet() || r.ChangesOverTime() {
+	if !r.movesHotSet() || r.changesOverTime() {
 		return false
 	}
 	start := r.AtStart()

@@ -109,7 +109,7 @@ func diskSyncField() Field {
 	}, func(r *Run) *string { return &r.DiskSync })
 }
 
-// LogDisk returns the configuration of each log disk. It is part of the simulator's implementation.
+// LogDisk returns the configuration of each log disk.
 func (r *Run) LogDisk() station.DiskConfig {
 	return station.DiskConfig{
 		Sync: r.Fsync, BytesPerSecond: r.DiskBandwidth, Parallel: r.DiskSync == syncParallel, Syncs: r.LogSyncs, CPU: r.CPULog,

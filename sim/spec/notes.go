@@ -26,7 +26,7 @@ type notes struct {
 	formerRulesAt int
 }
 
-// Ambiguities returns the lists of numbers that Notes warns of. It is part of the simulator's implementation.
+// Ambiguities returns the lists of numbers that Notes warns of.
 func (s *Spec) Ambiguities() []quantity.Ambiguity { return s.notes.readings }
 
 type ambiguousParam struct {

@@ -69,7 +69,7 @@ func parseCondition(text string) (metric.Conjunction, error) {
 }
 
 // AtLoad returns the run that a search for peak load reports for r, given the number of clients that it found. The
-// minimum warm-up and window follow the load, unless they were given. It is part of the simulator's implementation.
+// minimum warm-up and window follow the load, unless they were given.
 func AtLoad(r *Run, clients int) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = clients, false, ""
@@ -78,7 +78,6 @@ func AtLoad(r *Run, clients int) Run {
 }
 
 // AtPeak is the inverse of AtLoad: it returns the run that searches for its load, under a condition or "".
-// It is part of the simulator's implementation.
 func AtPeak(r *Run, subjectTo string) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = baseClients, true, subjectTo
@@ -150,7 +149,6 @@ func checkConditionMetric(r *Run, m metric.Metric) error {
 }
 
 // CheckMetricScope rejects a metric of a transaction class, a zone or a finite workload that the run does not report.
-// It is part of the simulator's implementation.
 func CheckMetricScope(r *Run, m metric.Metric) error {
 	if m.Name == metric.Makespan && (r.FiniteRequests() == 0 || r.Warmup > 0) {
 		return message.Errorf("%s needs a finite workload: want %v and no warm-up", m, message.Setting("per-client"))

@@ -19,7 +19,7 @@ import (
 	"interleave/workloads"
 )
 
-// Phase is a period of a run. It is part of the simulator's implementation.
+// Phase is a period of a run.
 type Phase struct {
 	Name     string
 	From, To time.Duration     // since the clients started
@@ -31,10 +31,10 @@ type Phase struct {
 // HasPhases reports whether the setting phases is set.
 func (r *Run) HasPhases() bool { return r.phases.list != nil }
 
-// ChangesOverTime reports whether the run has several phases, and is thus not meant to reach a steady state.
-func (r *Run) ChangesOverTime() bool { return len(r.phases.list) > 1 }
+// changesOverTime reports whether the run has several phases, and is thus not meant to reach a steady state.
+func (r *Run) changesOverTime() bool { return len(r.phases.list) > 1 }
 
-// Phases returns the phases of the run, or nil. It is part of the simulator's implementation.
+// Phases returns the phases of the run, or nil.
 func (r *Run) Phases() []Phase {
 	var all []Phase
 	var from time.Duration
@@ -81,7 +81,7 @@ func (p *Phase) apply(given *phase) {
 }
 
 // AtStart returns the run as it is assembled: with the settings of its first phase, and with the clients of the phase that has
-// the most. It is part of the simulator's implementation.
+// the most.
 func (r *Run) AtStart() Run {
 	if !r.HasPhases() {
 		return *r
@@ -95,7 +95,7 @@ func (r *Run) AtStart() Run {
 	return first.Run
 }
 
-// NewWorkloads creates the workloads of all phases. It is part of the simulator's implementation.
+// NewWorkloads creates the workloads of all phases.
 func (r *Run) NewWorkloads() (*phases.Set, error) {
 	start := r.AtStart()
 	start.WorkloadParam = r.WorkloadParam
@@ -135,8 +135,7 @@ func (p *phase) workloadSettings() []Change {
 	})
 }
 
-// SetByAllPhases reports whether the run's own value of a setting or workload parameter has no effect. It is part of the
-// simulator's implementation.
+// SetByAllPhases reports whether the run's own value of a setting or workload parameter has no effect.
 func (r *Run) SetByAllPhases(name string) bool { return r.phases.all(name) }
 
 // all reports whether there are phases, and each of them gives a setting.
@@ -158,7 +157,7 @@ func (r *Run) phaseDefault(setting string) string {
 	case l.list == nil:
 	case setting == "duration":
 		return units.Duration(l.duration())
-	case setting == "warmup" && r.ChangesOverTime(): // It leaves most of the first phase to be measured.
+	case setting == "warmup" && r.changesOverTime(): // It leaves most of the first phase to be measured.
 		return units.Duration(min(max(baseWarmup, scaledWarmup(r.Clients, r.Rate, 0)), l.list[0].duration/4))
 	case setting == "clients" && l.all(setting):
 		return strconv.Itoa(r.AtStart().Clients)
@@ -299,7 +298,7 @@ func (r *Run) metInPhase(owner int, d *txnproto.Param) bool {
 	return slices.ContainsFunc(r.Phases(), func(p Phase) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
 }
 
-// MeasuredPhases names the phases that do not end within the warm-up. It is part of the simulator's implementation.
+// MeasuredPhases names the phases that do not end within the warm-up.
 func (r *Run) MeasuredPhases() (names []string) {
 	var end time.Duration
 	for _, p := range r.phases.list {

@@ -2,10 +2,9 @@ package spec
 
 import "interleave/internal/analysis/steady"
 
-// PlanOf returns what the settings of r say about its length. The caller must clear Drifts unless the workload drifts. It is
-// part of the simulator's implementation.
+// PlanOf returns what the settings of r say about its length. The caller must clear Drifts unless the workload drifts.
 func PlanOf(r *Run) steady.Plan {
-	warmup, requests := ShortestLength(r)
+	warmup, requests := shortestLength(r)
 	return steady.Plan{
 		Clients: r.Clients, OpenLoop: r.Rate > 0, Seed: uint64(r.Seed),
 		Warmup: r.Warmup, Requests: uint64(r.Requests), ShortestWarmup: warmup, ShortestRequests: uint64(requests),

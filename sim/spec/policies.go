@@ -89,7 +89,7 @@ func (r *Run) retryReads(setting string) bool {
 	return p != nil && slices.Contains(p.Settings, setting)
 }
 
-// Policies returns the selected policies. It is part of the simulator's implementation.
+// Policies returns the selected policies.
 func (r *Run) Policies() policies.Selection {
 	return policies.Selection{
 		Protocol: r.Protocol, Retry: r.retryName(), Admission: r.admissionName(), Params: r.Param, FreshKeys: r.FreshKeys,

@@ -54,7 +54,7 @@ func (s *Spec) Rows() []namedrows.Row {
 }
 
 // RowIndex returns the index in Rows of the row that a run of the last call to Expand belongs to. ok is false if the
-// run has no row. It is part of the simulator's implementation.
+// run has no row.
 func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
 	if s.rowsByKey == nil {
 		return 0, false
@@ -67,7 +67,7 @@ func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
 }
 
 // SetByRows reports whether a named row sets a setting, or any of its parameters, to a value that the spec does not
-// otherwise give. It is part of the simulator's implementation.
+// otherwise give.
 func (s *Spec) SetByRows(name string) bool {
 	return slices.ContainsFunc(s.rows, func(row namedRow) bool {
 		return !row.selects() && slices.ContainsFunc(sortedKeys(row.given), func(key string) bool { return key == name || strings.HasPrefix(key, name+".") })

@@ -95,7 +95,7 @@ type Run struct {
 	DataDisks      int      // per node; 0 means unlimited
 	BufferHits     float64  // buffer pool hit ratio
 	PageWrites     string   // later or commit
-	Crash          string   // node crashes, if any; see CrashPlan
+	Crash          string   // node crashes, if any
 
 	LossRecovery      string        // fast or timeout; "" means fast
 	RetransmitTimeout time.Duration // the minimum retransmission timeout; 0 means the default

@@ -24,7 +24,7 @@ func sharedCPUsField() Field {
 	return f
 }
 
-// CPUSharing returns the value of shared-cpus. It is part of the simulator's implementation.
+// CPUSharing returns the value of shared-cpus.
 func (r *Run) CPUSharing() cpushare.Sharing {
 	sharing, _ := cpushare.Parse(r.SharedCPUs) // Validate reports an error
 	return sharing

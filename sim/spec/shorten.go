@@ -26,9 +26,9 @@ func shortenField() Field {
 	}, func(r *Run) *bool { return &r.Shorten })
 }
 
-// ShortestLength returns the minimum warm-up and number of requests of a run that reaches steady state early. They are
-// Warmup and Requests unless Shorten applies. It is part of the simulator's implementation.
-func ShortestLength(r *Run) (warmup time.Duration, requests int) {
+// shortestLength returns the minimum warm-up and number of requests of a run that reaches steady state early. They are
+// Warmup and Requests unless Shorten applies.
+func shortestLength(r *Run) (warmup time.Duration, requests int) {
 	switch {
 	case !r.Shorten || !meetsAll(r, shortenable):
 		return r.Warmup, r.Requests

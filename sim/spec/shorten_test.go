@@ -20,7 +20,7 @@ func TestShortestLength(t *testing.T) {
 	} {
 		run, forms := formsOf(t, settings)
 		for from, r := range forms {
-			if warmup, requests := ShortestLength(&r); fmt.Sprint(warmup, requests) != want || r.Identity() != run.Identity() {
+			if warmup, requests := shortestLength(&r); fmt.Sprint(warmup, requests) != want || r.Identity() != run.Identity() {
 				t.Errorf("%s, from %s: %s has the minimums %v and %d, want %s", settings, from, r.Identity(), warmup, requests, want)
 			}
 		}
@@ -43,7 +43,7 @@ func TestPeakKeepsShorten(t *testing.T) {
 	for settings, want := range map[string]string{"clients=peak": "100ms", "clients=peak shorten=false": "3.2s"} {
 		peak := firstRun(t, New(), settings)
 		at := AtLoad(&peak, 400)
-		if warmup, _ := ShortestLength(&at); warmup.String() != want {
+		if warmup, _ := shortestLength(&at); warmup.String() != want {
 			t.Errorf("%s: the shortest warm-up is %v, want %s", settings, warmup, want)
 		}
 	}

@@ -66,7 +66,6 @@ type Spec struct {
 }
 
 // Conversion returns the zero value unless the spec was loaded from the configuration of a testbed.
-// It is part of the simulator's implementation.
 func (s *Spec) Conversion() testbed.Origin { return s.converted }
 
 // New returns the spec of the default comparison.
@@ -82,7 +81,7 @@ func (s *Spec) Set(name, value string) error { return s.parser(fromCaller).set(n
 func (s *Spec) Add(name, value string) error { return s.parser(fromCaller).set(name, value, true) }
 
 // AddStored is Add for a setting of a link, which any release may have written. Like Load, it accepts the settings
-// that no longer exist. It is part of the simulator's implementation.
+// that no longer exist.
 func (s *Spec) AddStored(name, value string) error {
 	p := s.parser(fromCaller)
 	p.migration = &s.migration
@@ -230,5 +229,4 @@ func (s *Spec) validate(runs []Run) error {
 func (s *Spec) Notes() []string { return message.Strings(s.notes.messages) }
 
 // NoteMessages returns Notes with their references to settings, for the web UI.
-// It is part of the simulator's implementation.
 func (s *Spec) NoteMessages() []message.Message { return s.notes.messages }

@@ -48,7 +48,7 @@ func StoredRun(settings []byte, version string) (Run, error) {
 }
 
 // RetiredSettings returns the values that the retired settings had by default, in a run that a version has stored. It omits those
-// that stand for the current behaviour. It is part of the simulator's implementation.
+// that stand for the current behaviour.
 func RetiredSettings(r *Run, version string) (former []Change) {
 	given, ok := releaseOfResult(version)
 	if !ok {
@@ -62,8 +62,7 @@ func RetiredSettings(r *Run, version string) (former []Change) {
 	return former
 }
 
-// CurrentCommand returns a stored command of simulate run without the flags that no longer exist. It is part of the
-// simulator's implementation.
+// CurrentCommand returns a stored command of simulate run without the flags that no longer exist.
 func CurrentCommand(stored string) string {
 	c := shell.ParseCommand(stored)
 	current := c
@@ -85,8 +84,7 @@ func CurrentCommand(stored string) string {
 }
 
 // ExperimentKey pairs the runs of different releases. It is the command of the run, without what a spec of the same
-// experiment may leave to the release: the rules that have changed, and the parameters that make no difference. It is
-// part of the simulator's implementation.
+// experiment may leave to the release: the rules that have changed, and the parameters that make no difference.
 func (r *Run) ExperimentKey() string {
 	bare := r.Clone()
 	bare.Shorten, bare.RunLength = true, lengthSingle

@@ -25,8 +25,7 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	return true, s.LoadTestbed(file)
 }
 
-// LoadTestbed is Load for a testbed's configuration that has been opened, and possibly edited. It is part of the
-// simulator's implementation.
+// LoadTestbed is Load for a testbed's configuration that has been opened, and possibly edited.
 //
 // The file is converted for each combination of the swept values, as if that were the only one. What the conversions
 // agree on becomes ordinary settings, and the rest becomes conditional ones.

@@ -19,7 +19,7 @@ type UnknownField struct{ Name, Nearest string }
 // Error implements error.
 func (e *UnknownField) Error() string { return e.Message().String() }
 
-// Message returns the error for either front end. It is part of the simulator's implementation.
+// Message returns the error for either front end.
 func (e *UnknownField) Message() message.Message {
 	var uses []string
 	for _, setting := range []string{"workload-param", "param"} {
@@ -40,7 +40,7 @@ func (e *UnknownField) Message() message.Message {
 }
 
 // AsParameter returns the name that the setting param or workload-param has for the unknown one, and a phrase for the
-// protocols or workloads that have this parameter. Both are "" if none has. It is part of the simulator's implementation.
+// protocols or workloads that have this parameter. Both are "" if none has.
 func (e *UnknownField) AsParameter(setting string) (name, owners string) {
 	typed := strings.TrimPrefix(e.Name, setting+".")
 	candidates, paramsOf, noun := workloadNames(), workloadParams, "other workload"

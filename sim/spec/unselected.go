@@ -45,7 +45,6 @@ func (s *Spec) unselectedNote(except []string) []string {
 }
 
 // NotesAmong returns Notes for one of several expansions of a spec file, which together select the given protocols.
-// It is part of the simulator's implementation.
 func (s *Spec) NotesAmong(protocols []string) []string {
 	own := s.unselectedNote(nil)
 	others := slices.DeleteFunc(s.Notes(), func(note string) bool { return slices.Contains(own, note) })

@@ -30,8 +30,7 @@ func upgraderOf(given assignments) upgrader {
 	return u
 }
 
-// HasFormerDefault reports whether a setting has the default that it had in every run of an earlier release. It is part
-// of the simulator's implementation.
+// HasFormerDefault reports whether a setting has the default that it had in every run of an earlier release.
 func (r *Run) HasFormerDefault(setting string) bool {
 	f, err := fieldNamed(setting)
 	return err == nil && f.baselineDefault() != "" && f.get(r) == f.baselineDefault()
@@ -113,8 +112,7 @@ func (u upgrader) affects(c *formerDefault, r *Run) bool {
 		protocolDefault(r.Protocol, f.Name) != c.value
 }
 
-// FormerDefaults lists the defaults that the spec's runs have only because of its version, each as NAME=VALUE. It is part
-// of the simulator's implementation.
+// FormerDefaults lists the defaults that the spec's runs have only because of its version, each as NAME=VALUE.
 func (s *Spec) FormerDefaults(runs []Run) []string { return upgraderOf(s.given).usedIn(runs) }
 
 func (u upgrader) usedIn(runs []Run) (used []string) {

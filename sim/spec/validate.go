@@ -153,7 +153,7 @@ func checkWorkload(r *Run) error {
 	if err == nil {
 		err = checkWorkloadUse(new(r.AtStart()), set)
 	}
-	if err == nil && r.ChangesOverTime() {
+	if err == nil && r.changesOverTime() {
 		err = checkPhaseInserts(r)
 	}
 	if c, ok := errors.AsType[*workloads.Clash](err); ok {

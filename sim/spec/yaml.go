@@ -51,7 +51,7 @@ func (s *Spec) Load(name string, data []byte) error {
 	return s.loadDocument(name, body, sql)
 }
 
-// LoadMapping is Load for settings that are one value in another YAML file. It is part of the simulator's implementation.
+// LoadMapping is Load for settings that are one value in another YAML file.
 func (s *Spec) LoadMapping(name string, mapping ast.Node) error {
 	return s.loadDocument(name, mapping, "")
 }

@@ -27,14 +27,8 @@ const (
 
 func (a *Anomaly) property() string { return strings.ReplaceAll(a.Name, " ", "-") }
 
-// Properties returns the checks of [Run], and one of determinism, in groups for the command simulate test. The simple
-// ones come first. It is part of the simulator's implementation.
-func Properties(p *txnproto.Protocol) ([]property.Property, error) {
-	suite, err := Suite(p, property.DefaultSearch)
-	return suite.Properties, err
-}
-
-// Suite has the Properties with another search of random schedules. It is part of the simulator's implementation.
+// Suite returns the checks of [Run], and one of determinism, in groups for the command simulate test. The simple ones
+// come first. search sets the effort of the random schedules.
 func Suite(p *txnproto.Protocol, search property.Search) (property.Suite, error) {
 	x, err := newExplorer(p, search)
 	if err != nil {

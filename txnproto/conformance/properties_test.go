@@ -11,7 +11,8 @@ import (
 
 func propertyOf(t *testing.T, p *txnproto.Protocol, name string) property.Property {
 	t.Helper()
-	all, err := Properties(p)
+	suite, err := Suite(p, property.DefaultSearch)
+	all := suite.Properties
 	i := slices.IndexFunc(all, func(p property.Property) bool { return p.Name == name })
 	if err != nil || i < 0 {
 		t.Fatalf("no property %s (%v)", name, err)

@@ -11,16 +11,15 @@ import (
 	"interleave/txnproto/internal/mockhost"
 )
 
-// IsClusterSchedule reports whether a text is an input of Replay. It is part of the simulator's implementation.
+// IsClusterSchedule reports whether a text is an input of Replay.
 func IsClusterSchedule(text string) bool { return mockhost.IsSchedule(text) }
 
-// Replay runs a schedule on a cluster, such as the suite prints. The error is that of a schedule that cannot run. It is part
-// of the simulator's implementation.
+// Replay runs a schedule on a cluster, such as the suite prints. The error is that of a schedule that cannot run.
 func Replay(p *txnproto.Protocol, text string) (*calltrace.Replay, error) {
 	return replayText(p, text, false)
 }
 
-// Trace is Replay for a protocol in a file, and also records its calls. It is part of the simulator's implementation.
+// Trace is Replay for a protocol in a file, and also records its calls.
 func Trace(p *txnproto.Protocol, text string) (*calltrace.Replay, error) {
 	return replayText(p, text, true)
 }

@@ -15,7 +15,7 @@ import (
 // check is one subtest of the suite.
 type check struct {
 	name     string
-	property string // its group in Properties
+	property string // its group in Suite
 	run      func() error
 }
 

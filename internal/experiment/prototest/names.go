@@ -17,11 +17,11 @@ const MaxShards = 6
 
 // PropertyNamed returns the property of every test that a user means by a name. It has no Check.
 func PropertyNamed(name string) (property.Property, error) {
-	all, err := conformance.Properties(txnproto.BuiltinProtocol("2pl"))
+	suite, err := conformance.Suite(txnproto.BuiltinProtocol("2pl"), property.DefaultSearch)
 	if err != nil {
 		return property.Property{}, err
 	}
-	all = append(all, property.Property{Name: propertyFuzz})
+	all := append(suite.Properties, property.Property{Name: propertyFuzz})
 	known := namesOf(all)
 	i := slices.Index(known, input.Choice(name, known))
 	if i < 0 {

@@ -40,18 +40,6 @@ func Fill(text string, setting func(name string) string) string {
 	return b.String()
 }
 
-// Skipped returns the length of the string literal, quoted identifier or comment at the start of s, or 0.
-func Skipped(s string) int {
-	switch t := sqltext.Next(s); {
-	case strings.HasPrefix(s, "--"):
-		return min(len(t.Text)+1, len(s)) // includes the newline
-	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !diag.IsWordByte(s[0]):
-		return len(t.Text)
-	default:
-		return 0
-	}
-}
-
 // Split divides a text at the semicolons that end its statements. An unclosed comment or quotation
 // becomes part of the last statement, which Prepare refuses.
 func Split(t diag.Source) []diag.Source {
