@@ -51,7 +51,7 @@ func randomSweep(random *rand.Rand) (all []*Result, cells []cell) {
 				r := fake.WithMetrics(protocol, fmt.Sprintf(`"ops":%d,"keys":%d`, at[0], at[1]), seed, values, noise)
 				switch random.IntN(40 * seeds) {
 				case 0:
-					r.Unstable = true
+					r.Evidence().Backlog.Grows = true
 				case 1:
 					r.Verdict = VerdictIsolation
 				case 2:
@@ -278,7 +278,7 @@ func undeservedMark(marks map[cell]string, o *Overview) string {
 	m := o.Ranking.Metric()
 	for at, name := range marks { // order: any such mark fails the test
 		stable := slices.DeleteFunc(validEntries(o, at), func(e Entry) bool {
-			return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Unstable || r.UpperBound() })
+			return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Unstable() || r.UpperBound() })
 		})
 		if len(stable) == 0 || stable[0].Name != name {
 			return fmt.Sprintf("%s is not first at %v", name, at)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/testutil/fake"
 	"interleave/txnproto"
 )
@@ -17,10 +18,10 @@ func TestDoubtfulFigures(t *testing.T) {
 	var results []*Result
 	for seed := range 4 {
 		r := fake.Collected(strings.Replace(fake.Spec("2pl", "uniform", ""), `"seed":1`, `"seed":`+strconv.Itoa(seed+1), 1), 1, txnproto.Deadlock)
-		r.Notes = []string{"harmless"}
+		fake.SetNotes(r, "harmless")
 		if seed >= 2 {
-			r.Unsteady = "requests are still open"
-			r.Notes = append(r.Notes, r.Unsteady)
+			r.Evidence().Drifts = true
+			r.AddNotes(note.Unsteady.With(note.Args{Detail: "requests are still open"}))
 		}
 		results = append(results, r)
 	}

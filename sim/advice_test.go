@@ -32,7 +32,7 @@ type advice struct {
 }
 
 func hasNote(r *reports.Result, kinds ...note.Kind) bool {
-	return slices.ContainsFunc(r.TypedNotes(), func(n note.Note) bool { return slices.Contains(kinds, n.Kind) })
+	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
 // gone returns a function for advice.helped. The function checks that the run that followed the advice has no notes
@@ -49,7 +49,7 @@ func raisesThroughput(before, after *reports.Result) bool {
 }
 
 func steady(_, after *reports.Result) bool {
-	return after.Unsteady == "" && after.Confidence.Throughput.Known()
+	return after.Unsteady() == "" && after.Confidence.Throughput.Known()
 }
 
 func wellMeasured(before, after *reports.Result) bool {
@@ -57,7 +57,7 @@ func wellMeasured(before, after *reports.Result) bool {
 }
 
 func falseTimeouts(r *reports.Result) uint64 {
-	n, _ := note.Find(r.TypedNotes(), note.FalseTimeouts)
+	n, _ := note.Find(r.NoteDetails, note.FalseTimeouts)
 	return n.Args.Count
 }
 
@@ -114,7 +114,7 @@ var allAdvice = []advice{{
 		"replication=quorum distribution=uniform clients=300 think=uniform:300ms,900ms warmup=0s duration=5s",
 	},
 }, {
-	kind: note.Unsteady, phrase: "so the data disks", helped: func(_, after *reports.Result) bool { return !after.Unstable },
+	kind: note.Unsteady, phrase: "so the data disks", helped: func(_, after *reports.Result) bool { return !after.Unstable() },
 	relaxed: map[string]string{"data-disks": "64", "page-io": "50us"},
 	more:    []string{oneShard + "clients=4 page-io=5ms buffer-hits=1 requests=1000"},
 }, {
@@ -241,7 +241,7 @@ var allAdvice = []advice{{
 }, {
 	kind: note.ClientsSaturated, phrase: "in zone far",
 	helped: func(before, after *reports.Result) bool {
-		return !after.Unstable && !hasNote(after, note.ClientsSaturated) && after.Latency.P99NS < before.Latency.P99NS/2
+		return !after.Unstable() && !hasNote(after, note.ClientsSaturated) && after.Latency.P99NS < before.Latency.P99NS/2
 	},
 	quick: twoSites + "rate=40 clients=10",
 	more:  []string{twoSites + "rate=100 clients=3", twoSites + "rate=100 clients=12 client-zones=near:3+far:1"},
@@ -343,7 +343,7 @@ func (a advice) try(t *testing.T, settings string) (prompted bool) {
 
 // find returns the text in which a run gives the advice, or "".
 func (a advice) find(r *reports.Result) string {
-	texts := note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Kind != a.kind }))
+	texts := note.Texts(slices.DeleteFunc(slices.Clone(r.NoteDetails), func(n note.Note) bool { return n.Kind != a.kind }))
 	if a.kind == "" {
 		texts = append(message.Strings(runtext.StarvationHints(r, &r.Classes[0])), r.Why)
 	}

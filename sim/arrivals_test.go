@@ -68,7 +68,7 @@ func TestSharesOfArrivals(t *testing.T) {
 	} {
 		r := runFaulty(t, farAndNear+"requests=1000 "+c.settings)
 		wantShares(t, r, r.Zones.Clients, c.shares...)
-		if n, _ := note.Find(r.TypedNotes(), note.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
+		if n, _ := note.Find(r.NoteDetails, note.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
 			t.Errorf("%s: %d starved and the notes %q, want none starved and no clients in %q", c.settings, r.StarvedCount, r.Notes, c.empty)
 		}
 	}
@@ -93,7 +93,7 @@ func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	if math.Abs(float64(a.Committed)-600) > 4*math.Sqrt(600) || math.Abs(float64(c.Committed)-200) > 10 {
 		t.Errorf("%d commits in a and %d in c, want about 600 and 200", a.Committed, c.Committed)
 	}
-	if n, _ := note.Find(r.TypedNotes(), note.ClientsSaturated); !r.Unstable || n.Args.Subject != "c" {
+	if n, _ := note.Find(r.NoteDetails, note.ClientsSaturated); !r.Unstable() || n.Args.Subject != "c" {
 		t.Errorf("notes %q, want an unstable run with too few clients in c", r.Notes)
 	}
 }

@@ -162,8 +162,8 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 			t.Errorf("%s is %v, with a failover of %v", name, d, failover)
 		}
 	}
-	if r.Confidence.Throughput.Known() || r.Unsteady != "" {
-		t.Errorf("confidence interval %+v, unsteady %q", r.Confidence.Throughput, r.Unsteady)
+	if r.Confidence.Throughput.Known() || r.Unsteady() != "" {
+		t.Errorf("confidence interval %+v, unsteady %q", r.Confidence.Throughput, r.Unsteady())
 	}
 }
 

@@ -53,8 +53,8 @@ func TestGrowingBacklogIsUnstable(t *testing.T) {
 		"protocol=2pl update=1 page-io=1ms data-disks=64":  "",
 	} {
 		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=quorum requests=400")...)[0])
-		if r.Unstable != (want != "") || !strings.Contains(r.Unsteady, want) {
-			t.Errorf("%s: unstable %v (%s), want it for %q", settings, r.Unstable, r.Unsteady, want)
+		if r.Unstable() != (want != "") || !strings.Contains(r.Unsteady(), want) {
+			t.Errorf("%s: unstable %v (%s), want it for %q", settings, r.Unstable(), r.Unsteady(), want)
 		}
 	}
 }

@@ -102,7 +102,7 @@ func TestFaultsDoNotHideStarvation(t *testing.T) {
 func TestRuleThatStarvesAllLateRequests(t *testing.T) {
 	const queue = "protocol=2pl-woundwait theta=1.2 clients=64 warmup=0s requests=500 "
 	current := skewed(t, queue)
-	if current.StarvationRule() != result.RuleOvertaken || current.StarvedCount > 0 || !current.Overloaded {
+	if current.StarvationRule() != result.RuleOvertaken || current.StarvedCount > 0 || !current.Overloaded() {
 		t.Fatalf("%d starved, %+v", current.StarvedCount, current.Starvation)
 	}
 	given := fmt.Sprintf("starvation-after=%dns", current.Starvation.Threshold.AfterNS)

@@ -98,7 +98,7 @@ func TestSteadyRunIsShortened(t *testing.T) {
 // the first 2,000 requests one of 22 ms.
 func TestGrowingQueueOfAFollowerIsMarked(t *testing.T) {
 	const pipeline = "protocol=2pl theta=0 keys=1000000 shards=1 ops=1 update=1 write-path=buffered fsync=lognormal:4ms,0.3 clients=2000 rate=2000 "
-	if r := skewed(t, pipeline+"rpcs-in-flight=130"); r.Unsteady == "" || r.HasInterval() {
+	if r := skewed(t, pipeline+"rpcs-in-flight=130"); r.Unsteady() == "" || r.HasInterval() {
 		t.Errorf("a latency of %d ns after %d requests is not marked", r.Latency.MeanNS, r.Committed)
 	}
 	if r := skewed(t, pipeline+"rpcs-in-flight=2"); !r.HasInterval() || r.Committed > 40_000 {

@@ -36,7 +36,7 @@ func TestLossNotesCongestionControl(t *testing.T) {
 		"fault=loss=0.01:all@10ms+10ms": true,
 		"fault=delay=1ms:all@10ms+10ms": false,
 	} {
-		if _, got := note.Find(runSettings(t, "duration=50ms "+settings).TypedNotes(), note.NoCongestionControl); got != want {
+		if _, got := note.Find(runSettings(t, "duration=50ms "+settings).NoteDetails, note.NoCongestionControl); got != want {
 			t.Errorf("%s: noted %v, want %v", settings, got, want)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/reports"
@@ -34,7 +33,7 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 	}
 	res := r.collector.Finish(now, unfinished)
 	res.WarmupNS = int64(r.window.from.Sub(r.driver.began))
-	runset.MarkCensored(res)
+	res.MarkCensored()
 	if r.timetable.changesClients() { // Some were active for longer than others.
 		res.Fairness.Clients = nil
 	}

@@ -24,7 +24,7 @@ func shortUncontendedRun(t *testing.T, settings string) *reports.Result {
 
 // notesOf returns the text of the result's notes of a category.
 func notesOf(r *reports.Result, category note.Category) []string {
-	return note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Category != category }))
+	return note.Texts(slices.DeleteFunc(slices.Clone(r.NoteDetails), func(n note.Note) bool { return n.Category != category }))
 }
 
 func wantNoNote(t *testing.T, settings string, category note.Category) {

@@ -155,8 +155,8 @@ func TestClientsAndThinkTimeChangeAtOnce(t *testing.T) {
 	if n := r.Phases[1].Requests(); n > 0 {
 		t.Errorf("%d requests arrived despite a think time of an hour", n)
 	}
-	if r.Outcome() != 0 || r.Unsteady != "" || r.Fairness.Clients != nil {
-		t.Errorf("planned changes gave the outcome %v (%s) and the fairness %v", r.Outcome().Symptoms(), r.Unsteady, r.Fairness.Clients)
+	if r.Outcome() != 0 || r.Unsteady() != "" || r.Fairness.Clients != nil {
+		t.Errorf("planned changes gave the outcome %v (%s) and the fairness %v", r.Outcome().Symptoms(), r.Unsteady(), r.Fairness.Clients)
 	}
 }
 

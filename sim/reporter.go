@@ -34,7 +34,6 @@ func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
 		if v.NoProgress() {
 			r.result.Evidence().Stalled = true
 		}
-		r.result.StoreOutcome()
 	}
 }
 

@@ -18,7 +18,7 @@ func TestLatenessIsAboutTime(t *testing.T) {
 	if *immediate.Late >= *backoff.Late || immediate.Starvation.ByAttempts < 3*backoff.Starvation.ByAttempts {
 		t.Errorf("immediate retries take more attempts and less time: %+v, with backoff %+v", immediate.Starvation, backoff.Starvation)
 	}
-	if backoff.Overloaded || backoff.Unstable {
+	if backoff.Overloaded() || backoff.Unstable() {
 		t.Error("a few starved requests are not overload")
 	}
 }
@@ -52,10 +52,10 @@ func TestThresholdIsTheSameForEveryProtocol(t *testing.T) {
 func TestStarvationAfter(t *testing.T) {
 	// 2,000 clients share one processor that takes 1 ms for each request.
 	const queue = "protocol=2pl replication=none shards=1 machines=1 cpus=1 cpu-op=1ms ops=1 read=1 rmw=0 clients=2000 warmup=5s requests=4000"
-	if r := skewed(t, queue+" starvation-rule=late"); !r.Overloaded || r.Starvation.Cause != "other" || r.Unstable {
-		t.Errorf("overloaded %v, unstable %v, %+v", r.Overloaded, r.Unstable, r.Starvation)
+	if r := skewed(t, queue+" starvation-rule=late"); !r.Overloaded() || r.Starvation.Cause != "other" || r.Unstable() {
+		t.Errorf("overloaded %v, unstable %v, %+v", r.Overloaded(), r.Unstable(), r.Starvation)
 	}
-	if r := skewed(t, queue+" starvation-after=3s"); r.Overloaded || r.StarvedCount != 0 {
+	if r := skewed(t, queue+" starvation-after=3s"); r.Overloaded() || r.StarvedCount != 0 {
 		t.Errorf("%d starved, though each takes 2 s", r.StarvedCount)
 	}
 	if r := skewed(t, "protocol=occ max-attempts=2 starvation-after=1h requests=300"); r.GivenUp == 0 || r.StarvedCount != r.GivenUp {

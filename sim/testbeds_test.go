@@ -165,7 +165,7 @@ func TestAdviceOnDenevaForks(t *testing.T) {
 	// For Deneva's SINGLE_WRITE_NODE, the note must advise a cluster of one node. In a larger cluster, the other nodes
 	// would keep the CPUs of the only writing node so busy that it would never admit its own clients.
 	single := followAdvice(t, "SINGLE_WRITE_NODE true, MAX_TXN_IN_FLIGHT 8, WARMUP_TIMER 20000000, DONE_TIMER 60000000", "SINGLE_WRITE_NODE")
-	if r := runOne(t, single); single.Machines != 1 || single.Clients != 32 || r.Unstable {
+	if r := runOne(t, single); single.Machines != 1 || single.Clients != 32 || r.Unstable() {
 		t.Errorf("SINGLE_WRITE_NODE gives %d nodes, %d clients and the notes %q, want a stable run with 1 and 32", single.Machines, single.Clients, r.Notes)
 	}
 	if run := followAdvice(t, "PARAL_SUBTXN true", "PARAL_SUBTXN"); !run.Pipeline {

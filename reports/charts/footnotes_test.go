@@ -52,7 +52,7 @@ func isRingNote(text string) bool { return strings.HasPrefix(text, "Rings") }
 
 func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
 	for x, want := range map[string]string{"": "Unstable: OCC; for clients 8", "protocol": "Unstable: OCC"} { // order: each is tried alone
-		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Unstable, r.Unsteady = true, "backlog" })
+		s := loadSweep(dimension.Layout{X: x, RelativeTo: "occ"}, func(r *reports.Result) { r.Evidence().Backlog.Grows = true })
 		c := s.Throughput(&s.Overview.Scenes[1])
 		for _, row := range c.Data.Rows {
 			if ratio := row.Cells[len(row.Cells)-2].Raw; (ratio == "") != (row.Runs[0].Settings().Clients == 8) {
@@ -66,7 +66,7 @@ func TestRatiosToAnUnstableBaseAreLeftOut(t *testing.T) {
 }
 
 func TestRatiosToAnUnsteadyBaseAreMarked(t *testing.T) {
-	c := loadSweep(dimension.Layout{RelativeTo: "occ"}, func(r *reports.Result) { r.Unsteady = "drift" }).Throughput(nil)
+	c := loadSweep(dimension.Layout{RelativeTo: "occ"}, func(r *reports.Result) { r.Evidence().Drifts = true }).Throughput(nil)
 	if marks := strings.Count(c.SVG(), ">~<"); marks != 2 || !slices.Equal(slices.DeleteFunc(c.Footnotes(), isRingNote), []string{"~ not in steady state"}) {
 		t.Errorf("got %d marks and %q, want a mark for both protocols and one footnote", marks, c.Footnotes())
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
@@ -46,10 +47,10 @@ func firstCurve(t *testing.T, runs ...*reports.Result) (Chart, string) {
 
 func TestLoadCurves(t *testing.T) {
 	saturated, unstable := atLoad("2pl", "rate", 400, 300, 900), atLoad("2pl", "rate", 800, 300, 900)
-	unstable.Unstable, unstable.TurnedAway = true, 100
+	unstable.Evidence().Backlog.Grows, unstable.TurnedAway = true, 100
 	unsteady, tooShort := atLoad("occ", "clients", 128, 589, 940), atLoad("occ", "clients", 256, 791, 772)
-	unsteady.MarkUnsteady("throughput declines")
-	tooShort.Unstable, tooShort.OldestNS = true, 1e9
+	fake.Unsteady(unsteady)
+	tooShort.Evidence().Backlog.Grows, tooShort.OldestNS = true, 1e9
 	failed := atLoad("2pl", "clients", 64, 5000, 1)
 	failed.Verdict = reports.VerdictIsolation
 	for name, c := range map[string]struct {

@@ -14,7 +14,7 @@ func TestTimeSeriesShowASeedThatCollapses(t *testing.T) {
 	var runs []*result.Result
 	for i, verdict := range []result.Recovery{result.Recovered, result.Collapsed, result.Recovered} {
 		r := fake.WithFaultPlan("2pl", fake.CutLeader, i+1, 800)
-		r.Availability.Backlog = &result.Backlog{Verdict: verdict}
+		r.Availability.Verdict, r.Availability.Backlog = verdict, &result.Backlog{Verdict: verdict}
 		r.OverTime = result.OverTime{StepNS: 1e9, Commits: []uint64{1}, Aborts: []uint64{0}, Arrivals: []uint64{2}, Backlog: []uint64{1}}
 		runs = append(runs, r)
 	}

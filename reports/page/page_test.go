@@ -164,7 +164,8 @@ func TestLines(t *testing.T) {
 func TestHostileNames(t *testing.T) {
 	const hostile = `</svg><script>alert("1")</script>&'`
 	results := []*reports.Result{result(hostile, "serializable", 10, nil), result("2pl", "serializable", 1000, map[string]any{"workload": hostile})}
-	results[0].Command, results[0].Notes = hostile, []string{hostile}
+	results[0].Command = hostile
+	fake.SetNotes(results[0], hostile)
 	page := write(t, results)
 	if strings.Count(page, "<script") > 1 || !strings.Contains(page, "&lt;script&gt;") {
 		t.Error("a name is not escaped")

@@ -87,15 +87,13 @@ type Failover struct {
 }
 
 // SetAvailability stores a in r. If a fault was injected, the run is not expected to reach a steady state.
-// SetAvailability then discards its batch-means confidence intervals, and its recovery decides Unsteady and
-// Unstable.
+// SetAvailability then discards its batch-means confidence intervals, and its recovery decides its outcome.
 func (r *Result) SetAvailability(a *Availability) {
 	r.Availability = a
 	if r.Faulted() {
 		if !r.Verdict.Failed() {
 			r.Evidence().Disturbed = true
 		}
-		r.StoreOutcome()
 		r.Confidence.Withdraw()
 		for i := range r.Phases {
 			r.Phases[i].Throughput.Half = stats.NoInterval

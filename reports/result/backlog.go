@@ -1,7 +1,5 @@
 package result
 
-import "strings"
-
 // Recovery is the state in which a run ended after its faults.
 type Recovery string
 
@@ -43,45 +41,13 @@ type Backlog struct {
 	Restarts    float64 `json:"restarts,omitempty"`     // backoff and aborted attempts without their lock waits, as such a share
 }
 
-// Recovery returns the state in which an open loop with faults ended. It is "" for other runs, and before version 0.9.
-//
-// Deprecated: Use [Result.RecoveryVerdict], which also covers those runs.
-func (r *Result) Recovery() Recovery {
-	if !r.Faulted() || r.Availability.Backlog == nil {
-		return ""
-	}
-	return r.Availability.Backlog.Verdict
-}
-
 // RecoveryVerdict returns the state in which a run ended after its faults. It is "" if no fault began, and for a
-// measurement that has only outages. For a result from before version 0.10, it is derived from the other fields.
+// measurement that has only outages.
 func (r *Result) RecoveryVerdict() Recovery {
-	switch a := r.Availability; {
-	case !r.Faulted():
+	if !r.Faulted() {
 		return ""
-	case a.storedVerdict() != "":
-		return a.storedVerdict()
-	// Version 0.9 stored these two verdicts on a closed loop only as text.
-	case a.LastingLoss != nil && strings.HasPrefix(a.LastingLoss.Cause, "the system collapsed"):
-		return Collapsed
-	case a.LastingLoss != nil && strings.HasPrefix(a.LastingLoss.Cause, "the system thrashes"):
-		return Overloaded
-	case a.RecoveryNS != nil:
-		return Recovered
-	case r.Degraded():
-		return StillDegraded
-	case r.Measured != nil:
-		return ""
-	default:
-		return NoBaseline
 	}
-}
-
-func (a *Availability) storedVerdict() Recovery {
-	if a.Backlog != nil {
-		return a.Backlog.Verdict
-	}
-	return a.Verdict
+	return r.Availability.Verdict
 }
 
 // FinalBacklog returns the backlog of an open loop, or of a closed loop that ends up thrashing. It is nil for other runs.
@@ -93,9 +59,9 @@ func (a *Availability) FinalBacklog() *Backlog {
 }
 
 // collapsed returns 1 for a collapse, and 0 if the run has recovered or is draining. Other verdicts do not rule out a
-// collapse, and give nil. So does a result without a stored verdict, whose CSV files must remain reproducible.
+// collapse, and give nil.
 func (a *Availability) collapsed() *int {
-	switch a.storedVerdict() {
+	switch a.Verdict {
 	case Collapsed:
 		return new(1)
 	case Recovered, Draining:

@@ -30,12 +30,6 @@ func (c *Confidence) Withdraw() {
 	}
 }
 
-// MarkUnsteady records why the run is not in steady state, and marks its confidence intervals as unknown.
-func (r *Result) MarkUnsteady(why string) {
-	r.Unsteady = why
-	r.Confidence.Withdraw()
-}
-
 // HasInterval reports whether the run has a confidence interval for its throughput.
 func (r *Result) HasInterval() bool {
 	return r.Confidence.Batches > 0 && r.Confidence.Throughput.Half != stats.NoInterval

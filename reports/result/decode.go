@@ -22,8 +22,8 @@ const (
 	maxRunValues = 500_000  // JSON values of one run in a result file or in --out
 )
 
-// ReadJSON reads a result file in this or an older version of the format. It accepts UTF-8 and UTF-16
-// with any line endings.
+// ReadJSON reads a result file of this or an earlier release, and returns its runs in the current form. It accepts
+// UTF-8 and UTF-16 with any line endings.
 func ReadJSON(r io.Reader) ([]*Result, error) {
 	d := &resultDecoder{text: input.NewReader(r)}
 	d.json = json.NewDecoder(d)
@@ -135,10 +135,11 @@ func (d *resultDecoder) readRun() error {
 	if countValues(text) > maxRunValues {
 		return fmt.Errorf("%s has more values than the limit of %d", name, maxRunValues)
 	}
-	run := &Result{fromFile: true}
-	if err := json.Unmarshal(text, run); err != nil {
+	run := &Result{}
+	if err := run.UnmarshalJSON(text); err != nil {
 		return inField(name, err)
 	}
+	run.fromFile = true
 	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settings.NamesIn(run.Spec)) == 0 {
 		return fmt.Errorf("%s is missing its spec or digest", name)
 	}
@@ -149,7 +150,6 @@ func (d *resultDecoder) readRun() error {
 	if err := run.checkRanges(); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}
-	run.Evidence() // converts the stored fields
 	d.file.Runs = append(d.file.Runs, run)
 	return nil
 }

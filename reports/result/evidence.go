@@ -7,44 +7,33 @@ import (
 	"interleave/internal/base/note"
 )
 
-// recorded is the evidence of a run, with the released fields that were last derived from it.
-type recorded struct {
-	outcome.Evidence
-	Derived outcome.Flags
-}
-
-func (r *Result) flags() outcome.Flags {
-	return outcome.Flags{Unsteady: r.Unsteady, Unstable: r.Unstable}
-}
-
 // Evidence returns the evidence of the run, for a detector to add to. It is part of the simulator's implementation.
-func (r *Result) Evidence() *outcome.Evidence {
-	r.evidence = recorded{r.currentEvidence(), r.flags()}
-	return &r.evidence.Evidence
-}
+func (r *Result) Evidence() *outcome.Evidence { return &r.evidence }
 
-// currentEvidence returns what the detectors have recorded. JSON has only the released fields, and a program may set them,
-// so they are converted if they did not come from that evidence.
-func (r *Result) currentEvidence() outcome.Evidence {
-	if r.evidence.Derived == r.flags() {
-		return r.evidence.Evidence
-	}
-	return outcome.Evidence{Stated: r.flags()}
-}
+// Unsteady explains why the run is not in steady state. It returns "" if there is no sign of that.
+func (r *Result) Unsteady() string { return r.flags().Unsteady }
 
-// StoreOutcome derives the fields Unsteady, Unstable and Overloaded from the outcome, which that does not change. It is
-// part of the simulator's implementation.
-func (r *Result) StoreOutcome() {
-	reason, o := r.Evidence().Reason(), r.Outcome()
-	if n, found := note.Find(r.NoteDetails, note.Unsteady); found {
-		reason = n.Text // it adds the advice
+// Unstable reports whether the backlog of old requests kept growing, or the run stalled or collapsed. Unsteady has the details.
+func (r *Result) Unstable() bool { return r.flags().Unstable }
+
+// Overloaded reports whether most requests, or most of one class, are late, or a run with faults lacks the capacity for its load.
+func (r *Result) Overloaded() bool { return r.flags().Overloaded }
+
+// flags summarizes the outcome. A stored result keeps the summary that it has stated.
+func (r *Result) flags() outcome.Flags {
+	if stated := r.evidence.Stated; stated != nil {
+		return *stated
 	}
-	r.Unsteady, r.Unstable, r.Overloaded = "", o.Has(outcome.FallsBehind), o.Has(outcome.Overloaded)
+	o := r.Outcome()
+	f := outcome.Flags{Unstable: o.Has(outcome.FallsBehind), Overloaded: o.Has(outcome.Overloaded)}
 	if o.Has(outcome.NotSteady) {
-		r.Unsteady = reason
+		f.Unsteady = r.evidence.Reason()
+		if n, found := r.NoteOf(note.Unsteady); found {
+			f.Unsteady = n.Text // it adds the advice
+		}
 	}
-	if r.Unstable {
-		r.Unsteady = cmp.Or(r.Unsteady, (o & outcome.FallsBehind).Kind())
+	if f.Unstable {
+		f.Unsteady = cmp.Or(f.Unsteady, (o & outcome.FallsBehind).Kind())
 	}
-	r.evidence.Derived = r.flags()
+	return f
 }

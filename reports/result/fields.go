@@ -11,7 +11,7 @@ type Field struct{ Name, Help string }
 
 // Fields lists the fields of a run in the JSON output, with their definitions.
 func Fields() (all []Field) {
-	for field := range reflect.TypeFor[Result]().Fields() {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[Result]()) {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if help, ok := fieldHelp[name]; ok {
 			all = append(all, Field{name, help})

@@ -15,7 +15,7 @@ func TestMetricTable(t *testing.T) {
 		Spec:      []byte(`{"per-client":5}`),
 		Committed: 20, Misses: &Misses{}, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
 		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{Clients: 4},
-		Availability: &Availability{Backlog: &Backlog{Verdict: Recovered}, Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
+		Availability: &Availability{Verdict: Recovered, Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
 	}
 	r.Classes = []Class{{Name: "a", Committed: 20, LatencyHistogram: "KA==", Starvation: r.Starvation}, {Name: "idle"}}
 	for _, m := range KnownMetrics() {
@@ -55,9 +55,8 @@ func TestMetricTable(t *testing.T) {
 // TestMetricsAreTheJSON holds the list of metrics to the fields of Result.
 func TestMetricsAreTheJSON(t *testing.T) {
 	var fields, listed []string
-	typ := reflect.TypeFor[Result]()
-	for i := range typ.NumField() {
-		if tag, ok := typ.Field(i).Tag.Lookup("json"); ok {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[Result]()) {
+		if tag, ok := field.Tag.Lookup("json"); ok {
 			name, _, _ := strings.Cut(tag, ",")
 			fields = append(fields, name)
 		}

@@ -19,16 +19,15 @@ import (
 // entry in simulate list metrics, and its use in --metric, --require, --until and tune. Rows are in the
 // order of CSV.
 //
-// To add a metric, begin at step 4 if it can be computed from the fields of Result:
+// To add a metric, begin at step 3 if it can be computed from the fields of Result:
 //
 //  1. Add a field to Result in result.go. Older results lack it, so make it a pointer with omitempty. Its JSON name must
 //     be that of the metric, whose help documents it. Give it a value in TestMetricTable in measure_test.go.
 //  2. In internal/analysis/collect, count it in collector.go, clear it in ResetWindow to exclude the warm-up, and store
 //     it in finish.go.
-//  3. Append a row for the field to internal/analysis/upgrade/changes.go, with the major and minor number of sim.Version.
-//  4. Append a row to classMetrics or runMetrics. Read a pointer with ofOptional, and add simulatedOnly if the clients of
+//  3. Append a row to classMetrics or runMetrics. Read a pointer with ofOptional, and add simulatedOnly if the clients of
 //     a real cluster cannot observe the value.
-//  5. Test it against a value that is known by hand. Run go test ./reports/result ./internal/analysis/collect, and
+//  4. Test it against a value that is known by hand. Run go test ./reports/result ./internal/analysis/collect, and
 //     scripts/regenerate.
 
 const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher

@@ -21,29 +21,10 @@ func (r *Result) AddNotes(notes ...Note) {
 // It is part of the simulator's implementation.
 func (r *Result) Messages() *message.Catalog { return &r.messages }
 
-// TypedNotes returns a Note for each element of Notes. A note that is missing from NoteDetails is reconstructed
-// from its text, which recovers at least its category.
-func (r *Result) TypedNotes() []Note {
-	if len(r.Notes) == 0 {
-		return nil
-	}
-	notes := note.Match(r.Notes, r.NoteDetails, r.Settings().ProtocolLabel)
-	for i := range notes {
-		if notes[i].Text == r.Unsteady {
-			notes[i].Kind = note.Unsteady
-		}
-	}
-	return notes
-}
-
 // NoteOf returns the first note that has one of the kinds. It is part of the simulator's implementation.
 func (r *Result) NoteOf(kinds ...note.Kind) (n Note, found bool) {
-	notes := r.NoteDetails
-	if len(notes) < len(r.Notes) { // Early releases stored only the text, which is slow to decode.
-		notes = r.TypedNotes()
-	}
-	if at := slices.IndexFunc(notes, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
-		return notes[at], true
+	if at := slices.IndexFunc(r.NoteDetails, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
+		return r.NoteDetails[at], true
 	}
 	return n, false
 }

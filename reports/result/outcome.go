@@ -37,7 +37,7 @@ func (r *Result) Outcome() outcome.Outcome {
 
 // steadiness returns the most serious symptom that the run is not in steady state.
 func (r *Result) steadiness() outcome.Outcome {
-	observed := r.currentEvidence().Steadiness()
+	observed := r.evidence.Steadiness()
 	disrupted := r.Faulted() || r.backlogSymptom() != 0
 	switch {
 	case r.Verdict.NoProgress():

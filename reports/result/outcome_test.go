@@ -58,25 +58,23 @@ func TestFlagsFollowTheRecovery(t *testing.T) {
 	for verdict, want := range map[Recovery]string{
 		Recovered: "ok false false", Draining: "not-recovered false false", Collapsed: "collapsed true false", Overloaded: "overloaded true true",
 	} {
-		r := &Result{Verdict: VerdictOK, Committed: 100, Unstable: true, Unsteady: "the backlog keeps growing"}
+		r := &Result{Verdict: VerdictOK, Committed: 100}
+		r.Evidence().Backlog.Grows = true
 		r.SetAvailability(&Availability{Faults: []Fault{{}}, Verdict: verdict})
-		if got := fmt.Sprintf("%s %v %v", r.Outcome().Kind(), r.Unstable, r.Overloaded); got != want || (r.Unsteady != "") != r.Unstable {
-			t.Errorf("%s: got %s and %q, want %s", verdict, got, r.Unsteady, want)
+		if got := fmt.Sprintf("%s %v %v", r.Outcome().Kind(), r.Unstable(), r.Overloaded()); got != want || (r.Unsteady() != "") != r.Unstable() {
+			t.Errorf("%s: got %s and %q, want %s", verdict, got, r.Unsteady(), want)
 		}
 	}
 }
 
-func TestFlagsAreDerivedUnlessAProgramSetsThem(t *testing.T) {
+func TestFlagsFollowTheEvidence(t *testing.T) {
 	r := &Result{Verdict: VerdictOK, Committed: 100}
 	r.Evidence().Drifts = true
-	if r.StoreOutcome(); r.Outcome() != outcome.Trend || r.Unsteady != note.DriftingLatency || r.Unstable {
-		t.Errorf("a drift gives %s, %q and %v", r.Outcome().Kind(), r.Unsteady, r.Unstable)
+	if r.Outcome() != outcome.Trend || r.Unsteady() != note.DriftingLatency || r.Unstable() {
+		t.Errorf("a drift gives %s, %q and %v", r.Outcome().Kind(), r.Unsteady(), r.Unstable())
 	}
 	r.Evidence().Disturbed = true
-	if r.StoreOutcome(); r.Outcome() != 0 || r.Unsteady != "" || !r.Evidence().Drifts {
-		t.Errorf("a disturbed run gives %s and %q, from %+v", r.Outcome().Kind(), r.Unsteady, r.Evidence())
-	}
-	if r.Unstable = true; r.Outcome() != outcome.GrowingBacklog {
-		t.Errorf("a program's flag gives %s", r.Outcome().Kind())
+	if r.Outcome() != 0 || r.Unsteady() != "" || !r.Evidence().Drifts {
+		t.Errorf("a disturbed run gives %s and %q, from %+v", r.Outcome().Kind(), r.Unsteady(), r.Evidence())
 	}
 }

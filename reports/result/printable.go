@@ -17,8 +17,10 @@ func Printable(results []*Result) []*Result {
 			continue
 		}
 		text, _ := json.Marshal(r) // cannot fail: the value was decoded from JSON
-		escaped := &Result{commit: r.commit, missing: r.missing, alignment: r.alignment, formerOutcome: r.formerOutcome}
+		escaped := &Result{}
 		if text = rewriteStrings(text, input.Printable); text != nil && json.Unmarshal(text, escaped) == nil {
+			escaped.commit, escaped.missing, escaped.alignment = r.commit, r.missing, r.alignment
+			escaped.formerOutcome = r.formerOutcome
 			results[i] = escaped
 		}
 	}

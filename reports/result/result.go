@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
@@ -57,7 +58,7 @@ func (v Verdict) NoProgress() bool {
 type Result struct {
 	Spec    json.RawMessage `json:"spec"`              // the settings, in the format of a spec file
 	Command string          `json:"command"`           // the command line that repeats the run
-	Version string          `json:"version,omitempty"` // the release of Interleave; "" for 0.1.0
+	Version string          `json:"version,omitempty"` // the release of Interleave
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
 	// ProtocolFile is nil unless the protocol was loaded from a file.
 	ProtocolFile *ProtocolFile `json:"protocol_file,omitempty"`
@@ -86,7 +87,7 @@ type Result struct {
 	// Why explains a verdict other than ok, in one line.
 	Why   string   `json:"why,omitempty"`
 	Notes []string `json:"notes,omitempty"`
-	// NoteDetails has the kind and arguments of each note. It is nil before version 0.5: see TypedNotes.
+	// NoteDetails has the kind and arguments of each note.
 	NoteDetails []Note    `json:"note_details,omitempty"`
 	Isolation   Isolation `json:"isolation"`
 	// Checks is nil in results before version 0.4, unless the run had a fault plan.
@@ -139,8 +140,7 @@ type Result struct {
 	// Starvation is nil in results before version 0.3. In those results, Starved is based on a request's number of
 	// attempts rather than on its response time.
 	Starvation *Starvation `json:"starvation,omitempty"`
-	// Overloaded says that most requests, or most of one class, are late, or that a run with faults lacks the capacity for its load.
-	Overloaded bool `json:"overloaded"`
+	overloadedJSON
 	// ClientGroups divides the clients into quartiles by their initial clock offset, the slowest clocks
 	// first. With fewer than four clients, each is a group.
 	ClientGroups []ClientGroup `json:"client_groups,omitempty"`
@@ -175,10 +175,7 @@ type Result struct {
 
 	Resources  Resources  `json:"resources"`
 	Confidence Confidence `json:"confidence"`
-	// Unsteady explains why the run is not in steady state. It is "" if there is no sign of that.
-	Unsteady string `json:"unsteady,omitempty"`
-	// Unstable says that the backlog of old requests kept growing, or the run stalled or collapsed. Unsteady has the details.
-	Unstable bool     `json:"unstable"`
+	steadinessJSON
 	OverTime OverTime `json:"over_time"`
 	Laws     []Law    `json:"laws"`
 
@@ -191,8 +188,9 @@ type Result struct {
 	unmeasured []string           // see Unmeasured
 	alignment  settings.Alignment // see Aligned
 
-	evidence      recorded // see Evidence
-	formerOutcome bool     // see WithFormerOutcome
+	evidence      outcome.Evidence // see Evidence
+	deviations    Deviations       // see Deviations
+	formerOutcome bool             // see WithFormerOutcome
 
 	fromFile bool             // see Printable
 	commit   string           // see Commit
@@ -475,10 +473,7 @@ type Wall struct {
 	Events     uint64  `json:"events"`         // the number of events that the simulator processed
 	CheckNS    int64   `json:"check_ns"`       // the time spent in the isolation checker
 	HeapBytes  uint64  `json:"heap_bytes"`     // the size of the heap
-	// Repeats counts runs discarded because preemption may have disturbed them.
-	//
-	// Deprecated: It is 0 except in results stored by 0.1.
-	Repeats int `json:"repeats"` // deprecated; always 0 since version 0.2
+	Repeats    int     `json:"repeats"`        // runs that version 0.1 discarded because preemption may have disturbed them; otherwise 0
 }
 
 // Commit returns the source revision of the program that wrote the file from which the result was read,

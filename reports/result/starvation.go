@@ -3,6 +3,7 @@ package result
 import (
 	"slices"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 )
 
@@ -107,4 +108,36 @@ func lateCensored(r *Result, k *Class) bool {
 		return noneLate(*k)
 	}
 	return starvedCensored(r, k) && slices.ContainsFunc(r.Classes, noneLate)
+}
+
+// MarkCensored sets Starvation.Censored in each class whose starvation the end of the run may hide, and then also in
+// the groups that mix the classes. It is part of the simulator's implementation.
+func (r *Result) MarkCensored() {
+	length := r.WarmupNS + r.WindowNS
+	anyHidden := false
+	for i := range r.Classes {
+		k := &r.Classes[i]
+		if s := k.Starvation; s != nil && s.Threshold != nil {
+			belowThreshold := k.Starved == 0 && k.Unfinished > 0 && length/metric.ThresholdsPerRun < s.Threshold.AfterNS
+			s.Censored = s.Censored || belowThreshold && r.OldestNS > length/metric.AgesPerRun
+			anyHidden = anyHidden || s.Censored
+		}
+	}
+	if !anyHidden {
+		return
+	}
+	mixed := []*Starvation{r.Starvation}
+	for i := range r.ClientGroups {
+		mixed = append(mixed, r.ClientGroups[i].Starvation)
+	}
+	if r.Zones != nil {
+		for _, k := range slices.Concat(r.Zones.Clients, r.Zones.Locality) {
+			mixed = append(mixed, k.Starvation)
+		}
+	}
+	for _, s := range mixed {
+		if s != nil {
+			s.Censored = true
+		}
+	}
 }

@@ -1,7 +1,5 @@
 package result
 
-import "strings"
-
 // Station has the utilization and queue lengths of one queueing station, such as a CPU or a disk.
 type Station struct {
 	Name        string      `json:"name"`           // a name such as "n1 cpu", "clients+n1 cpu", "shared cpu" or "n1 s1 scheduler"
@@ -45,19 +43,3 @@ const (
 
 // OracleStation is the name of the timestamp oracle among the stations.
 const OracleStation = "oracle"
-
-// Device returns Kind or, in a result stored before version 0.5, the kind that the name implies.
-func (s *Station) Device() StationKind {
-	switch {
-	case s.Kind != "":
-		return s.Kind
-	case s.Name == OracleStation:
-		return StationOracle
-	case strings.HasSuffix(s.Name, " disk"):
-		return StationLogDisk
-	case strings.Contains(s.Name, " data disk "):
-		return StationDataDisk
-	default:
-		return StationCPU
-	}
-}

@@ -101,9 +101,9 @@ func TestFingerprintHasNumbersButNoWording(t *testing.T) {
 		{"written values", func(r *result.Result) { r.ValueDigest = "" }, true},
 		{"verdict", func(r *result.Result) { r.Verdict = result.VerdictLaw }, true},
 		{"percentile", func(r *result.Result) { r.Latency.P99NS++ }, true},
-		{"flag", func(r *result.Result) { r.Overloaded = !r.Overloaded }, true},
+		{"flag", func(r *result.Result) { r.Evidence().Stalled = true }, true},
 		{"version", func(r *result.Result) { r.Version = "99.0.0" }, false},
-		{"wording", func(r *result.Result) { r.Notes, r.NoteDetails, r.Unsteady = []string{"new"}, nil, "new" }, false},
+		{"wording", func(r *result.Result) { r.Notes, r.NoteDetails, r.Why = []string{"new"}, nil, "new" }, false},
 		{"new setting", func(r *result.Result) { r.Spec = json.RawMessage(`{"new": 1}`) }, false},
 	} {
 		edited := *original

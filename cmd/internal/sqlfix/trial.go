@@ -199,7 +199,7 @@ func (f *fix) hasInvariant() bool {
 // ran serially.
 func (t *Trial) failsConcurrently(f *fix) bool {
 	r := f.result
-	failures, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
+	failures, _ := note.Find(r.NoteDetails, note.ScriptFailures)
 	failed := int(failures.Args.Count)
 	if failed == 0 {
 		return false

@@ -45,7 +45,7 @@ func victimOf(runs []*reports.Result, class, label string) *victim {
 			Spec: string(r.Spec), Warmup: time.Duration(r.WarmupNS), Class: v.Class, Label: label,
 			Hints: webtext.Browser.RenderAll(runtext.StarvationHints(r, r.Class(v.Class))),
 		}
-		_, worst.ModelInexact = note.Find(r.TypedNotes(), note.ModelInexact)
+		_, worst.ModelInexact = note.Find(r.NoteDetails, note.ModelInexact)
 		if listed := runset.WorstRequest(r, v.Class); listed.Class == v.Class {
 			worst.Request = txnproto.RequestID(listed.Request)
 		}

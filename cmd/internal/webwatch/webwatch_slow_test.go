@@ -53,7 +53,7 @@ func resultsOf(t *testing.T, c *Comparison) (results []*result.Result) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, n := range r.TypedNotes() {
+		for _, n := range r.NoteDetails {
 			if n.Category == note.Remark || n.Category == note.Warning {
 				t.Errorf("%s: %s", r.Command, n.Text)
 			}

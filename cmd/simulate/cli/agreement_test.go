@@ -103,7 +103,7 @@ func (o *outputs) contradictions() (all []string) {
 			}
 		}
 	}
-	for name, flag := range map[string]bool{"unsteady": r.Unsteady != "", "unstable": r.Unstable, "overloaded": r.Overloaded} {
+	for name, flag := range map[string]bool{"unsteady": r.Unsteady() != "", "unstable": r.Unstable(), "overloaded": r.Overloaded()} {
 		if strings.Contains(o.csv, ",all,"+name+",1,") != flag || o.meets(name+" < 1") == flag || flag && healthy {
 			all = append(all, "JSON, CSV and --require differ in "+name)
 		}
@@ -239,8 +239,8 @@ const skewed = "run --replication quorum --distribution zipfian "
 
 func TestOverloadUnderFaultsFailsItsConditions(t *testing.T) {
 	o := simulatedOutputs(t, strings.Fields(skewed+"--protocol 2pl --theta 0.9 --rate 700 --clients 100 --fault surge=2:clients@2s+500ms --duration 5s")...)
-	if r := o.file.Runs[0]; !r.Overloaded || !r.Unstable || o.contradictions() != nil {
-		t.Errorf("overloaded %v, unstable %v, %q", r.Overloaded, r.Unstable, o.contradictions())
+	if r := o.file.Runs[0]; !r.Overloaded() || !r.Unstable() || o.contradictions() != nil {
+		t.Errorf("overloaded %v, unstable %v, %q", r.Overloaded(), r.Unstable(), o.contradictions())
 	}
 	// The comparison of outputs must notice a condition that passes, and a finding that is lost.
 	o.meets, o.texts["report"] = func(string) bool { return true }, ""

@@ -42,7 +42,7 @@ func endsIn(state runresult.Recovery) func(*reports.Result) {
 var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.ClientLimit:     {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
 	caveat.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
-	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Unstable = true }},
+	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Evidence().Backlog.Grows = true }},
 	caveat.ShutOut:         {flaw: shutsOut},
 	caveat.Collapsed:       {flaw: endsIn(runresult.Collapsed)},
 	caveat.NotRecovered:    {flaw: endsIn(runresult.Draining)},
@@ -60,7 +60,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, runresult.Availability{}) }},
 	caveat.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
-		r.Unstable, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
+		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
 	}},
 	caveat.LongerDeadline: {both: true, deadline: "50ms", flaw: func(r *reports.Result) {
 		r.Misses = &runresult.Misses{}
@@ -104,7 +104,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	}},
 	caveat.OwnHotSets: {flaw: func(r *reports.Result) {
 		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "moving"}, ToNS: r.WindowNS, Settings: map[string]string{"distribution": "moving-hotspot"}}}
-		r.Version = "0.10.0"
+		fake.StoreAs(r, "0.10.0")
 	}},
 	caveat.Unsteady:        {flaw: transient},
 	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
@@ -138,8 +138,8 @@ func shutsOut(r *reports.Result) {
 }
 
 func transient(r *reports.Result) {
-	r.MarkUnsteady("throughput declines")
-	r.AddNotes(note.Unsteady.With(note.Args{Detail: r.Unsteady}))
+	fake.Unsteady(r)
+	r.AddNotes(note.Unsteady.With(note.Args{Detail: "throughput declines"}))
 }
 
 func longRequests(committed, givenUp, rolledBack uint64) func(*reports.Result) {

@@ -1,17 +1,23 @@
 package cli
 
 import (
+	"encoding/json"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/semver"
 	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/platform"
+	"interleave/internal/testutil/released"
+	"interleave/internal/testutil/suite"
 )
+
+// renamedFlags makes the only change that reading a result may make to one of its values.
+var renamedFlags = strings.NewReplacer(" --machines ", " --nodes ", " --holds ", " --invariant ")
 
 // wantValues checks that got has all values of the stored JSON whose paths begin with prefix.
 func wantValues(t *testing.T, stored, got, prefix string) {
@@ -22,6 +28,11 @@ func wantValues(t *testing.T, stored, got, prefix string) {
 			continue
 		}
 		checked++
+		if path == ".runs[].command" {
+			for i, command := range want {
+				want[i] = renamedFlags.Replace(command.(string))
+			}
+		}
 		if !slices.Equal(have[path], want) {
 			t.Errorf("%s: got %v, want %v", path, have[path], want)
 		}
@@ -37,6 +48,77 @@ func wantOutput(t *testing.T, line string, code int, texts ...string) {
 	out, errs, got := command(shared, "", words(t, line)...)
 	if got != code || slices.ContainsFunc(texts, func(text string) bool { return !platform.Contains(oneLine(out+errs), oneLine(text)) }) {
 		t.Errorf("%s: exit %d, want %d and %q:\n%s%s", line, got, code, texts, out, errs)
+	}
+}
+
+// Every file of results keeps its values when it is read and written, and every directory is reported with all its runs.
+// The default suite leaves out the files of the manuals.
+func TestEveryStoredResultOpensWhole(t *testing.T) {
+	versions := released.Versions(t)
+	enterReleases(t, versions...)
+	for _, version := range versions {
+		t.Run(version, func(t *testing.T) {
+			roots := []string{version}
+			if store.Exists(version, "manual.commands") && suite.Choose(t, false, true) {
+				roots = append(roots, t.TempDir())
+				if err := os.CopyFS(roots[1], released.Manual(t, version)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			files := 0
+			visit := func(path string, _ fs.DirEntry, err error) error {
+				switch kind := kindAt(path); {
+				case kind == resultsFile || strings.HasSuffix(path, store.RunSuffix):
+					files++
+					wantWholeFile(t, path)
+				case kind == sweepDir, kind == measuredDir, kind == searchDir:
+					wantWholeDirectory(t, path, kind)
+				}
+				return err
+			}
+			for _, root := range roots {
+				if err := filepath.WalkDir(root, visit); err != nil || files == 0 {
+					t.Fatalf("%d files of results in %s: %v", files, root, err)
+				}
+			}
+		})
+	}
+}
+
+func wantWholeFile(t *testing.T, path string) {
+	t.Helper()
+	results, err := readResults(&environment{}, path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	written, err := json.Marshal(map[string]any{"runs": results})
+	if err != nil {
+		t.Fatal(err)
+	}
+	failedBefore := t.Failed()
+	if wantValues(t, fileText(t, path), string(written), ".runs[]"); t.Failed() && !failedBefore {
+		t.Logf("the file is %s", path)
+	}
+}
+
+func wantWholeDirectory(t *testing.T, dir string, kind *fileKind) {
+	t.Helper()
+	out, errs, code := command(nil, "", "report", dir, "--format", "json")
+	if code != exitOK && code != exitFailed || out == "" { // A stored run may have failed a check.
+		t.Errorf("report %s: exit %d: %s", dir, code, errs)
+		return
+	}
+	if kind == searchDir && len(store.KindsIn(dir)) > 0 { // Its report need not list the runs.
+		return
+	}
+	reported := jsonValues(t, out)[".runs[].digest"]
+	runs, _ := filepath.Glob(filepath.Join(dir, "*"+store.RunSuffix))
+	for _, run := range runs {
+		for _, digest := range jsonValues(t, fileText(t, run))[".runs[].digest"] {
+			if !slices.Contains(reported, digest) {
+				t.Errorf("the report lacks %s", run)
+			}
+		}
 	}
 }
 
@@ -83,7 +165,7 @@ func wasCorrected(protocol, release string) bool {
 func verifyProcedures(t *testing.T, dir string, runs int) {
 	t.Helper()
 	if release := filepath.Dir(dir); semver.Compare(release, "0.6.0") <= 0 {
-		wantOutput(t, "verify "+dir, exitFailed, "needs Interleave "+release, "data.csv matches the runs", "gives other results in", "of "+plural(runs, "run"))
+		wantOutput(t, "verify "+dir, exitFailed, "needs Interleave "+release, "all files match their checksums", "gives other results in", "of "+plural(runs, "run"))
 		return
 	}
 	wantOutput(t, "verify "+dir, exitOK, plural(runs, "run")+" reproduced")
@@ -92,7 +174,7 @@ func verifyProcedures(t *testing.T, dir string, runs int) {
 func TestFixturesAreFromTheirReleases(t *testing.T) {
 	eachRelease(t, "results.json", func(t *testing.T, path string) {
 		results, err := readResults(&environment{}, path)
-		if err != nil || upgrade.Result(results[0]).Version != filepath.Dir(path) {
+		if err != nil || results[0].Version != filepath.Dir(path) {
 			t.Errorf("error %v, or the results are from another release", err)
 		}
 	})
@@ -110,12 +192,12 @@ func TestStoredDirectories(t *testing.T) {
 			verifyProcedures(t, dir, 1)
 			return
 		}
-		wantOutput(t, "verify "+dir, exitOK, "1 run reproduced: identical events and metrics")
+		wantOutput(t, "verify "+dir, exitOK, "1 run reproduced: identical events")
 	})
 	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
 }
 
-// In the samples since 0.8.0, some requests starve, so that verify has to reproduce the metrics of starvation too.
+// In the samples since 0.8.0, some requests starve, so that their metrics of starvation are read too.
 func TestStoredContendedRuns(t *testing.T) {
 	eachRelease(t, "measure", func(t *testing.T, path string) { // Only those releases have this directory.
 		release := filepath.Dir(path)
@@ -124,7 +206,7 @@ func TestStoredContendedRuns(t *testing.T) {
 			if starved := jsonValues(t, stdoutOf(t, "report", stored, "--format", "json"))[".runs[].starved_count"]; starved[0] == 0.0 {
 				t.Errorf("%s: no request starved", stored)
 			}
-			wantOutput(t, "verify "+stored, exitOK, "1 run reproduced: identical events and metrics")
+			wantOutput(t, "verify "+stored, exitOK, "1 run reproduced: identical events")
 		}
 	})
 }
@@ -159,11 +241,7 @@ func TestStoredMeasurementProcedures(t *testing.T) {
 		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
 			t.Errorf("the slices have the windows %v, want four", windows)
 		}
-		files := "results unchanged" // This build renders them differently.
-		if semver.Compare(filepath.Dir(finished), "0.11.0") >= 0 {
-			files = "7 files regenerated: identical contents"
-		}
-		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", files)
+		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "all stored files match their checksums")
 
 		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
 		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")
@@ -177,7 +255,7 @@ func TestStoredSurgesAndDeadlines(t *testing.T) {
 		for _, field := range []string{"goodput", "misses.", "availability.backlog.", "over_time.backlog"} {
 			wantValues(t, stored, again, ".runs[]."+field)
 		}
-		wantOutput(t, "verify "+path, exitOK, "2 runs reproduced: identical events and metrics")
+		wantOutput(t, "verify "+path, exitOK, "2 runs reproduced: identical events")
 	})
 }
 
@@ -185,14 +263,14 @@ func TestStoredConditionalSettings(t *testing.T) {
 	eachRelease(t, "spec-conditional.yaml", func(t *testing.T, path string) {
 		results := filepath.Dir(path) + "/results-conditional.json"
 		wantValues(t, fileText(t, results), stdoutOf(t, "run", "--spec", path, "--format", "json"), ".runs[].conditional_settings")
-		wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events and metrics")
+		wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events")
 	})
 }
 
 // 0.10.0 stored one run for both values of a parameter without effect.
 func TestStoredSweepWithMergedRuns(t *testing.T) {
 	enterReleases(t, "0.10.0")
-	wantOutput(t, "verify 0.10.0/idle-sweep", exitOK, "3 runs reproduced: identical events and metrics")
+	wantOutput(t, "verify 0.10.0/idle-sweep", exitOK, "3 runs reproduced: identical events")
 	stored, errs, _ := command(nil, "", "report", "0.10.0/idle-sweep", "--format", "json")
 	then := jsonValues(t, stored)[".runs[].digest"]
 	now := jsonValues(t, stdoutOf(t, "run", "--spec", "0.10.0/idle-sweep/spec.yaml", "--format", "json"))[".runs[].digest"]
@@ -203,7 +281,7 @@ func TestStoredSweepWithMergedRuns(t *testing.T) {
 
 func TestStoredSweepsOverSeeds(t *testing.T) {
 	eachRelease(t, "two-seeds", func(t *testing.T, dir string) {
-		wantOutput(t, "verify "+dir, exitOK, "runs reproduced: identical events and metrics")
+		wantOutput(t, "verify "+dir, exitOK, "runs reproduced: identical events")
 	})
 }
 

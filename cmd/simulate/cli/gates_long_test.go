@@ -51,7 +51,7 @@ func TestGatesHoldInLongerRuns(t *testing.T) {
 			counts[code]++
 			is, _ := long.Estimate(metric.All, name)
 			// A long run that does not keep up, or that has clients without any commit, refutes a gate whatever its value.
-			unbounded := long.Unstable && long.OldestNS > long.WindowNS && name != "latency_p99_ns"
+			unbounded := long.Unstable() && long.OldestNS > long.WindowNS && name != "latency_p99_ns"
 			if code == exitOK && (is.Mean-max(is.Half, 0) > bound+max(was.Half, 0) || unbounded) {
 				t.Errorf("%s --duration %v meets %s with %+v, but the longer run has %+v (%s)", line, duration, gate, was, is, long.Outcome().Kind())
 			}

@@ -70,7 +70,7 @@ func TestPeakAgainstGrid(t *testing.T) {
 				for load := c.low; load <= c.high; load += max(1, load/steps) {
 					r := gridRun(load, "24000")
 					meets := c.p99 == 0 || float64(r.Latency.P99NS) < c.p99*1e6
-					if !r.Verdict.Failed() && !r.Unstable && meets && r.Throughput > best.Throughput {
+					if !r.Verdict.Failed() && !r.Unstable() && meets && r.Throughput > best.Throughput {
 						best = gridPoint{load, r.Throughput}
 					}
 				}

@@ -54,7 +54,7 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 	var nested strings.Builder
 	metrics := map[string][]string{} // by JSON type
 	comments := o.fieldComments(typ)
-	for f := range typ.Fields() {
+	for _, f := range ownFields(typ) {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if f.Anonymous {
 			paragraph(w, "An entry has all the fields of "+o.link(f.Type)+", and these:")
@@ -96,6 +96,18 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 	fmt.Fprint(w, nested.String())
 }
 
+// ownFields returns the fields of a struct, and in place of each unexported struct that it embeds, the fields of that one.
+func ownFields(typ reflect.Type) (all []reflect.StructField) {
+	for f := range typ.Fields() {
+		if f.Anonymous && !f.IsExported() {
+			all = append(all, ownFields(f.Type)...)
+		} else {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
 func (o jsonObjects) link(typ reflect.Type) string {
 	return fmt.Sprintf("[%s](#%s)", o.headings[typ], anchors("# " + o.headings[typ])[0])
 }
@@ -108,10 +120,14 @@ func filesOf(typ reflect.Type) string {
 // fieldComments returns the fields of a struct by Go name. Those of a run have the texts of simulate list fields.
 func (s source) fieldComments(typ reflect.Type) map[string]declaration {
 	fields := map[string]declaration{}
-	for i, d := range s.ofType(filesOf(typ), typ.Name()) {
-		if typ == reflect.TypeFor[runresult.Result]() {
-			d.comment = runresult.Fields()[i].Help
+	if typ == reflect.TypeFor[runresult.Result]() {
+		for i, f := range runresult.Fields() {
+			name := ownFields(typ)[i].Name
+			fields[name] = declaration{owner: typ.Name(), name: name, comment: f.Help}
 		}
+		return fields
+	}
+	for _, d := range s.ofType(filesOf(typ), typ.Name()) {
 		fields[d.name] = d
 	}
 	return fields

@@ -12,7 +12,6 @@ import (
 
 	"interleave/cmd/internal/sqlfix"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
@@ -100,7 +99,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	o.noteUnused(false)
 	if o.files.html != "" { // The page shows the commands.
 		if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 {
-			cmd.noteFormerDefaults(upgrade.Result(all[at]).Version)
+			cmd.noteFormerDefaults(all[at].Version)
 		}
 	}
 	labelled, err := sqlfix.LabelScripts(all)
@@ -169,8 +168,7 @@ func (cmd *reportCommand) noteFormerDefaults(version string) {
 	cmd.env.notef("defaults have changed since version %s: to repeat its experiments, add --defaults %[1]s to their commands", version)
 }
 
-// mergeResults reads the runs of all paths, without duplicates. It returns them as they were stored, because the JSON,
-// CSV and HTML output must reproduce their fields.
+// mergeResults reads the runs of all paths, without duplicates.
 func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error) {
 	var all []*reports.Result
 	seen := map[string]bool{}
@@ -189,11 +187,10 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		}
 		results = namedrows.Renumber(all, results)
 		build := buildAt(path)
-		for i, r := range upgrade.Results(results) {
+		for _, r := range results {
 			if key := runset.RequestedCommand(r) + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
-				runset.MarkCensored(results[i]) // earlier releases lack the mark
-				all = append(all, results[i])
+				all = append(all, r)
 				sources = append(sources, provenance{path, r.Version, r.Commit(), build})
 			}
 		}

@@ -38,9 +38,10 @@ Otherwise print the first difference and exit 1. The settings are those of
 
 With DIR, reproduce the results that simulate run --out saved there: repeat each
 run once, regenerate the files and compare them with the stored ones. Exit 1 if
-results differ or a file was modified. Files that another version only rendered
-differently are listed, but do not fail the check. If intact results of another
-release are not reproduced, say that they need that release, and exit 1.
+results differ or a file was modified. Files that another build only rendered
+differently are listed, but do not fail the check. Of another release's results,
+only the checksums and the digests are compared. If they are intact but not
+reproduced, say that they need that release, and exit 1.
 
 For a DIR of --until, tune, sensitivity or calibrate, also derive the report
 again from the repeated runs. If DIR only contains such directories, verify

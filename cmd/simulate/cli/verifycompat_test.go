@@ -23,7 +23,7 @@ func olderDirectory(t *testing.T, name string) (files map[string]string, run str
 	return contents(t, "old"), filepath.Base(runs[0])
 }
 
-func TestVerifyTellsResultsFromRendering(t *testing.T) {
+func TestVerifyComparesOnlyTheDigestsOfAnotherRelease(t *testing.T) {
 	files, run := olderDirectory(t, "out")
 	for _, c := range []struct {
 		file, old, new string
@@ -31,12 +31,12 @@ func TestVerifyTellsResultsFromRendering(t *testing.T) {
 		code           int
 		want           string
 	}{
-		{store.ReportFile, "<html", "<HTML", true, exitOK, "not verified, because this build renders them differently"},
-		{run, "simulate run", "simulate  run", true, exitOK, "results unchanged"},
+		{store.ReportFile, "<html", "<HTML", true, exitOK, "all stored files match their checksums"},
+		{run, "simulate run", "simulate  run", true, exitOK, "metrics were not compared: that needs Interleave 0.2.0"},
 		{run, `"digest": "`, `"digest": "0`, true, exitFailed, "NOT VERIFIED old needs Interleave 0.2.0"},
-		{run, `"throughput": `, `"throughput": 9`, true, exitFailed, "DIFFERENT data.csv disagrees with the stored runs"},
+		{run, `"throughput": `, `"throughput": 9`, true, exitFailed, "DIFFERENT " + run + " is not among the runs of data.csv"},
 		{run, `"version": 1`, `"version": 2`, true, exitBadInput, "unsupported result format"},
-		{store.DataFile, "throughput,", "throughput,9", true, exitFailed, "DIFFERENT data.csv"},
+		{store.DataFile, "throughput,", "throughput,9", true, exitFailed, "is not among the runs of data.csv"},
 		{store.ReportFile, "<html", "<HTML", false, exitFailed, "report.html was changed"},
 		{run, `"throughput": `, `"throughput": 9`, false, exitFailed, run + " was changed"},
 		{store.SumsFile, splitLines(files[store.SumsFile])[1] + "\n", "", false, exitFailed, "omits report.html"},
@@ -62,7 +62,7 @@ func TestDirectoryCheckedOutWithCRLF(t *testing.T) {
 		write(t, "old/"+name, strings.ReplaceAll(text, "\n", "\r\n"))
 	}
 	wantOutput(t, "report old --details", exitOK, want)
-	wantOutput(t, "verify old", exitOK, "results unchanged")
+	wantOutput(t, "verify old", exitOK, "all stored files match their checksums")
 }
 
 func TestSameSourceNeedsACleanCommit(t *testing.T) {

@@ -44,24 +44,15 @@ func rewriteWithChecksum(t *testing.T, name, old, new string) {
 	write(t, "old/"+store.SumsFile, strings.Replace(fileText(t, "old/"+store.SumsFile), sum(text), sum(edited), 1))
 }
 
-func TestVerifyNotesACorrectedInterval(t *testing.T) {
-	earlierSweep(t)
-	wantOutput(t, "verify old", exitOK, "2 runs reproduced", "former values or confidence intervals of starved and starved_by_attempts")
-}
-
 func TestVerifyTellsAnotherReleaseFromDamage(t *testing.T) {
 	const needsRelease, damaged = "NOT VERIFIED old needs Interleave 0.4.0, the release that made it", "DIFFERENT"
 	for name, c := range map[string]struct{ file, old, new, verdict, detail string }{
-		"another model":                    {"", `"digest": "`, `"digest": "0`, needsRelease, "other results in 1 of 2 runs, under 2pl"},
-		"another metric":                   {"", `"max_ns": `, `"max_ns": 1`, damaged, "data.csv disagrees"},
-		"a refused setting":                {store.SpecFile, "requests: 100", "requests: 100\ngone: 1", needsRelease, "refuses its settings"},
-		"another expansion":                {store.SpecFile, "requests: 100", "requests: 101", needsRelease, "expands spec.yaml into other runs"},
-		"a mean":                           {store.DataFile, "mean,all,throughput,", "mean,all,throughput,1", damaged, "data.csv disagrees"},
-		"a mean with a corrected interval": {store.DataFile, "mean,all,starved,", "mean,all,starved,1", damaged, "data.csv disagrees"},
-		"a run's value":                    {store.DataFile, "run,all,throughput,", "run,all,throughput,1", damaged, "data.csv disagrees"},
-		"a run's settings":                 {store.DataFile, "2pl,1,", "occ,1,", damaged, "(no such row)"},
-		"a renamed column":                 {store.DataFile, "seed,", "sead,", damaged, "column sead"},
-		"a truncated row":                  {store.DataFile, "2pl,1,ok,", "2pl,", damaged, "wrong number of fields"},
+		"another model":        {"", `"digest": "`, `"digest": "0`, needsRelease, "other results in 1 of 2 runs, under 2pl"},
+		"other written values": {"", `"value_digest": "`, `"value_digest": "0`, needsRelease, "other results in 1 of 2 runs"},
+		"a refused setting":    {"", `"protocol": "2pl"`, `"protocol": "2pl", "gone": 1`, needsRelease, "cannot be repeated"},
+		"a run's value":        {store.DataFile, "run,all,throughput,", "run,all,throughput,1", damaged, "is not among the runs of data.csv"},
+		"a renamed column":     {store.DataFile, "kind,", "kynd,", damaged, "column kind"},
+		"a truncated row":      {store.DataFile, "2pl,1,ok,", "2pl,", damaged, "wrong number of fields"},
 	} { // order: each has its own directory
 		t.Run(name, func(t *testing.T) {
 			if _, run := earlierSweep(t); c.file == "" {
@@ -80,10 +71,17 @@ func TestVerifyTellsAnotherReleaseFromDamage(t *testing.T) {
 	}
 }
 
+// The runs of another release are repeated from their own settings, however this one would expand the spec.
+func TestVerifyNeedsNoSpecOfAnotherRelease(t *testing.T) {
+	earlierSweep(t)
+	rewriteWithChecksum(t, store.SpecFile, "requests: 100", "requests: 101\ngone: 1")
+	wantOutput(t, "verify old", exitOK, "2 runs reproduced: identical events", "metrics were not compared: that needs Interleave 0.4.0")
+}
+
 func TestVerifyMissesNoRunOfAnotherRelease(t *testing.T) {
 	files, run := earlierSweep(t)
 	write(t, "old/copy"+store.RunSuffix, files[run])
-	wantOutput(t, "verify old", exitFailed, "DIFFERENT found 1 run not in spec.yaml")
+	wantOutput(t, "verify old", exitFailed, "DIFFERENT", "is not among the runs of data.csv")
 	for _, name := range []string{run, "copy" + store.RunSuffix} {
 		if err := os.Remove("old/" + name); err != nil {
 			t.Fatal(err)

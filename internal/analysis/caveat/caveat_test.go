@@ -182,7 +182,7 @@ func TestClientLimit(t *testing.T) {
 	}
 	// Conflicts take a fifth of the time after admission.
 	want(t, "client-limit 0.5", Of(side(open, waits(500, 100), completes(1000))))
-	want(t, "unstable 0", Of(side(open, waits(500, 100), completes(500), func(r *result.Result) { r.Unstable = true })))
+	want(t, "unstable 0", Of(side(open, waits(500, 100), completes(500), func(r *result.Result) { r.Evidence().Backlog.Grows = true })))
 	want(t, "client-limit 0.5 --clients 100", Of(side(open, waits(500, 99), completes(1000))))
 	// Lock waits of 5% allow twice as many requests in progress, and those of 13% too few more.
 	want(t, "client-limit 0.5 --clients 100", Of(side(open, waits(500, 25), completes(501))))
@@ -207,8 +207,8 @@ func TestState(t *testing.T) {
 	verdict := func(v result.Verdict) option { return func(r *result.Result) { r.Verdict = v } }
 	want(t, "failed 0", Of(overSeeds(unchanged, verdict(result.VerdictIsolation))))
 	want(t, "unstable 0", Of(overSeeds(unchanged, verdict(result.VerdictLivelocked))))
-	want(t, "too-short 0", Of(closed(func(r *result.Result) { r.Unstable, r.OldestNS = true, r.WindowNS })))
-	want(t, "unsteady 0", Of(closed(func(r *result.Result) { r.MarkUnsteady("transient") })))
+	want(t, "too-short 0", Of(closed(func(r *result.Result) { r.Evidence().Backlog.Grows, r.OldestNS = true, r.WindowNS })))
+	want(t, "unsteady 0", Of(closed(func(r *result.Result) { fake.Unsteady(r) })))
 	want(t, "short-window 0", Of(overSeeds(noted(note.WindowTooShort), unchanged)))
 	want(t, "", Of(overSeeds(noted(note.WindowTooShort), unchanged, unchanged)))
 }
@@ -226,7 +226,7 @@ func TestASymptomCountsItsSeeds(t *testing.T) {
 	if got := Of(overSeeds(late(600), late(600))); len(got) != 1 || got[0].Affected != 0 {
 		t.Errorf("two overloaded seeds: %+v", got)
 	}
-	unstable := func(r *result.Result) { r.Unstable = true }
+	unstable := func(r *result.Result) { r.Evidence().Backlog.Grows = true }
 	if got := Of(overSeeds(unchanged, unstable)); len(got) != 1 || got[0].Kind != Unstable || got[0].Affected != 1 {
 		t.Errorf("one unstable seed: %+v", got)
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -58,7 +57,7 @@ func conflictsWithPhases(advice note.Changes) bool {
 func (s Side) ownHotSets() List {
 	r := s.Runs[0]
 	moves := r.Settings().Distribution == "moving-hotspot" || slices.ContainsFunc(r.Phases, func(p result.Phase) bool { return p.Settings["distribution"] == "moving-hotspot" })
-	if !moves || !upgrade.HasOwnHotSets(r) || r.Settings().Rate > 0 || r.Settings().Clients == 1 {
+	if !moves || !r.Deviations().OwnHotSets || r.Settings().Rate > 0 || r.Settings().Clients == 1 {
 		return nil
 	}
 	return List{{Kind: OwnHotSets}}

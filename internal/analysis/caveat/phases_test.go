@@ -49,7 +49,7 @@ func TestOwnHotSets(t *testing.T) {
 		{"0.10.0", moving + `"clients":48,"rate":100`, false},
 		{"0.10.0", `"distribution":"hotspot","clients":48`, false},
 	} {
-		if got := side(c.settings, func(r *result.Result) { r.Version = c.version }).ownHotSets().Has(OwnHotSets); got != c.want {
+		if got := side(c.settings, func(r *result.Result) { fake.StoreAs(r, c.version) }).ownHotSets().Has(OwnHotSets); got != c.want {
 			t.Errorf("%s, %s: %t", c.version, c.settings, got)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
@@ -43,7 +42,7 @@ func (s Side) recovery() List {
 // unrecovered returns the caveat about some runs of the side.
 func (s Side) unrecovered(runs []*result.Result) Caveat {
 	first, b := runs[0], runset.MeanBacklog(runs)
-	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(upgrade.Results(runs)), Loss: meanLoss(runs)}
+	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(runs), Loss: meanLoss(runs)}
 	if first.ChangesOverTime() { // The cause that it has found may not be that of the loss.
 		end.Reason, end.Loss = "", nil
 	}

@@ -45,8 +45,8 @@ func TestIntervalsComeFromTheSlices(t *testing.T) {
 	if i := r.Confidence; i.Batches != 4 || r.Throughput != 225 || math.Abs(i.Throughput.Half-half) > 0.1 || !i.P99NS.Known() {
 		t.Errorf("%v txn/s with %+v, want 225 ± %.1f", r.Throughput, i, half)
 	}
-	if r.WindowNS != 4e9 || r.Unfinished != 1 || r.Latency.MaxNS != 5e6 || r.Unsteady != "" || s.Each()[1].Throughput != 200 {
-		t.Errorf("a window of %d ns with %d unfinished, %+v, %q and %v", r.WindowNS, r.Unfinished, r.Latency, r.Unsteady, s.Each())
+	if r.WindowNS != 4e9 || r.Unfinished != 1 || r.Latency.MaxNS != 5e6 || r.Unsteady() != "" || s.Each()[1].Throughput != 200 {
+		t.Errorf("a window of %d ns with %d unfinished, %+v, %q and %v", r.WindowNS, r.Unfinished, r.Latency, r.Unsteady(), s.Each())
 	}
 	if steps := len(r.OverTime.Commits); steps != 4*int(1e9/r.OverTime.StepNS) || steps > maxBatches {
 		t.Errorf("%d steps of %d ns", steps, r.OverTime.StepNS)

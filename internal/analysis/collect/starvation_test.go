@@ -50,8 +50,8 @@ func TestOverloadedMeansMostRequestsAreLate(t *testing.T) {
 		r := c.Finish(100, append(starved, Open{Class: 1}))
 		want := result.Starvation{OverThreshold: n, ByAttempts: n, Unfinished: n, BlockingNS: int64(60 * n), RestartsNS: int64(30 * n), OtherNS: int64(10 * n), Cause: "blocking"}
 		want.Rule, want.Late, want.LateUnfinished, want.SlowestNS = result.RuleLate, n, n, 100
-		if *r.Starvation != want || r.Overloaded != (n == 2) {
-			t.Errorf("%d of %d starved: %+v, overloaded %v", n, n+1, r.Starvation, r.Overloaded)
+		if *r.Starvation != want || r.Overloaded() != (n == 2) {
+			t.Errorf("%d of %d starved: %+v, overloaded %v", n, n+1, r.Starvation, r.Overloaded())
 		}
 	}
 }

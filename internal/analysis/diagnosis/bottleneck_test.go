@@ -119,7 +119,7 @@ func TestBackgroundWorkFallsBehind(t *testing.T) {
 		r.result.Latency.MaxNS = 100e6
 		r.Load.Nodes = []Machine{{DiskBacklog: d}}
 	})
-	if res := expect(t, "cannot sustain", disks); !res.Unstable || res.Confidence.Throughput.Known() {
+	if res := expect(t, "cannot sustain", disks); !res.Unstable() || res.Confidence.Throughput.Known() {
 		t.Error("want an unstable run without a confidence interval")
 	}
 }

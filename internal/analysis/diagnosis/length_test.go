@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/steady"
+	"interleave/internal/base/note"
 	"interleave/internal/engine/fault"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -59,25 +60,26 @@ func TestShortWindow(t *testing.T) {
 }
 
 func TestUnsteady(t *testing.T) {
-	const advised = "it drifts; use --warmup 2s"
+	transient := note.Transient{Length: ms, Before: 100, After: 200}
+	advised := transient.String() + "; use --warmup 2s"
 	for i, c := range []struct {
 		want   string
 		change func(*run)
 	}{
 		{advised, func(*run) {}},
 		{advised, func(r *run) { r.Plan.OpenLoop = true; r.spend(wire.PartAdmission, 49) }},
-		{"it drifts", func(r *run) { r.Plan.OpenLoop = true; r.spend(wire.PartAdmission, 50) }},
-		{"it drifts", func(r *run) { r.result.Unstable = true }},
-		{"it drifts; use --warmup 4s --requests 12100", func(r *run) { r.Snapshot.Window.Transient.Length, r.result.OldestNS = 0, 500e6 }},
+		{transient.String(), func(r *run) { r.Plan.OpenLoop = true; r.spend(wire.PartAdmission, 50) }},
+		{note.Backlog{Grows: true}.String(), func(r *run) { r.result.Evidence().Backlog.Grows = true }},
+		{transient.String() + "; use --warmup 4s --requests 12100", func(r *run) { r.Snapshot.Window.Transient.Length, r.result.OldestNS = 0, 500e6 }},
 		{"", func(r *run) { r.result.Resources.Elections = 1 }},
 		{"", func(r *run) { r.Faults.Log = []fault.Record{{}} }},
 		{"the run ended with the verdict stalled", func(r *run) { r.result.Verdict = result.VerdictStalled }},
 	} {
 		r := healthy()
-		r.result.Unsteady, r.Snapshot.Window.Transient.Length = "it drifts", ms
+		r.result.Evidence().Transient, r.Snapshot.Window.Transient.Length = transient, ms
 		c.change(r)
 		Diagnose(r.result, r.Observations)
-		if got := r.result.Unsteady; got != c.want {
+		if got := r.result.Unsteady(); got != c.want {
 			t.Errorf("case %d: %q, want %q", i, got, c.want)
 		}
 	}

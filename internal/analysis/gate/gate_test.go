@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
 
@@ -31,9 +32,9 @@ func run(spec string, committed, stuck int, edits ...func(*result.Result)) *resu
 	return r
 }
 
-func trend(r *result.Result) { r.MarkUnsteady("a trend") }
+func trend(r *result.Result) { fake.Unsteady(r) }
 
-func growing(r *result.Result) { r.Unstable, r.Unsteady = true, "a growing backlog" }
+func growing(r *result.Result) { r.Evidence().Backlog.Grows = true }
 
 // rejects turns away so many arrivals, and makes the slowest tenth of the committed requests take 30 ms.
 func rejects(n uint64) func(*result.Result) {

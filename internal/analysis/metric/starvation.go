@@ -45,3 +45,7 @@ func HiddenByOverload[R Run](m Metric, runs ...R) bool {
 func FailsByOverload[R Run](c Comparison, runs ...R) bool {
 	return c.Op[0] != '>' && HiddenByOverload(c.Metric, runs...)
 }
+
+// ThresholdsPerRun is the minimum length of a run with its warm-up, in multiples of the starvation threshold. In a shorter
+// run, most requests arrive too late to reach the threshold.
+const ThresholdsPerRun = 2

@@ -15,14 +15,15 @@ type Evidence struct {
 	Stopped   string // the verdict of a failure that ended the window
 	Stalled   bool   // a check found no progress, even if a more serious failure is the verdict
 
-	// Stated has the fields of a result that was stored, or that a program has filled in. It replaces the observations.
-	Stated Flags
+	// Stated is the only evidence of a result that was read, because JSON lacks the observations. It is nil otherwise.
+	Stated *Flags
 }
 
-// Flags are the released fields Unsteady and Unstable of a result.
+// Flags are the JSON fields that summarize the outcome of a run.
 type Flags struct {
-	Unsteady string
-	Unstable bool
+	Unsteady   string
+	Unstable   bool
+	Overloaded bool
 }
 
 // Steadiness returns GrowingBacklog, Trend or 0.
@@ -32,9 +33,9 @@ func (e Evidence) Steadiness() Outcome {
 		return GrowingBacklog
 	case e.Disturbed && e.Stopped == "":
 		return 0
-	case e.Backlog.Grows, e.FallingBehind != "", e.Stated.Unstable:
+	case e.Backlog.Grows, e.FallingBehind != "", e.Stated != nil && e.Stated.Unstable:
 		return GrowingBacklog
-	case e.Backlog.Ages, e.Transient.Length > 0, e.Drifts, e.Stopped != "", e.Stated.Unsteady != "":
+	case e.Backlog.Ages, e.Transient.Length > 0, e.Drifts, e.Stopped != "", e.Stated != nil && e.Stated.Unsteady != "":
 		return Trend
 	default:
 		return 0
@@ -56,7 +57,9 @@ func (e Evidence) Reason() string {
 		return e.Backlog.String()
 	case e.Transient.Length > 0:
 		return e.Transient.String()
-	default:
+	case e.Stated != nil:
 		return e.Stated.Unsteady
+	default:
+		return ""
 	}
 }

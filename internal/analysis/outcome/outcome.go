@@ -1,8 +1,8 @@
 // Package outcome defines the one verdict on the health of a run, or of runs that differ only in their seeds.
 //
 // The detectors of a run record what they have observed as its [Evidence]. result.Result.Outcome is a pure function of
-// that evidence and of the run's metrics, and steady.Of combines the outcomes of seeds. The released flags are derived from
-// the outcome. They are read only to recover the evidence of a result that was stored, or whose flags a program has set.
+// that evidence and of the run's metrics, and steady.Of combines the outcomes of seeds. The [Flags] of a result's JSON are
+// derived from the outcome when it is written, and become its evidence when it is read.
 package outcome
 
 import "math/bits"

@@ -98,7 +98,7 @@ func TestWorstStarvation(t *testing.T) {
 	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
 
 	// An unstable run is the worst only if its backlog consists of starved requests.
-	uneven[1].Unstable = true
+	uneven[1].Evidence().Backlog.Grows = true
 	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
 	uneven[1].Starvation.Unfinished, uneven[1].Committed = 1, 1e6
 	want(t, "a long 0.15", worst(slices.Concat(uneven, steady)...))

@@ -19,11 +19,11 @@ func TestBest(t *testing.T) {
 	weak := contender("weak", "read-committed", 900, 1)
 	unsteady := func(mean float64) Variant {
 		v := contender("c", "serializable", mean, stats.NoInterval)
-		v.Runs[0].Unsteady = "the run is too short"
+		v.Runs[0].Evidence().Drifts = true
 		return v
 	}
 	unstable := contender("c", "serializable", 300, stats.NoInterval)
-	unstable.Runs[0].Unstable = true
+	unstable.Runs[0].Evidence().Backlog.Grows = true
 	for _, c := range []struct {
 		name string
 		all  []Variant

@@ -70,7 +70,7 @@ func (c *Comparison) winners(conf *Configuration) []Variant {
 // costOf returns the largest share of the latency that a departure costs in any run of v, and whether v has it at all.
 func (v *Variant) costOf(departure note.Note) (cost float64, found bool) {
 	for _, r := range v.Runs {
-		for _, n := range r.TypedNotes() {
+		for _, n := range r.NoteDetails {
 			if n.Kind == departure.Kind && n.Args.Protocol == departure.Args.Protocol && n.Args.Detail == departure.Args.Detail {
 				cost, found = max(cost, n.Args.Share), true
 			}

@@ -59,7 +59,7 @@ func TestUnderFaultsADepartureMattersIfOnlyItsProtocolCollapses(t *testing.T) {
 	matters := func(own, rival result.Recovery) bool {
 		runs := []*result.Result{run("occ", 100, faulted), run("to", 200, faulted)}
 		runs[0].AddNotes(departure)
-		runs[0].Availability.Backlog, runs[1].Availability.Backlog = &result.Backlog{Verdict: own}, &result.Backlog{Verdict: rival}
+		runs[0].Availability.Verdict, runs[1].Availability.Verdict = own, rival
 		return compare(runs...).DependsOn(departure)
 	}
 	want(t, "true false false false", matters(result.Collapsed, result.Recovered), matters(result.Collapsed, result.Collapsed),

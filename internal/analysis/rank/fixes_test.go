@@ -26,7 +26,7 @@ func order(all ...Fix) (text string) {
 
 func TestFixOfAnIncorrectBaseline(t *testing.T) {
 	base := fix("0", 9000, incorrect)
-	unstable := fix("u", 300, func(r *result.Result) { r.Unstable = true })
+	unstable := fix("u", 300, func(r *result.Result) { r.Evidence().Backlog.Grows = true })
 	want(t, "axu0", order(base, unstable, Fix{"x", true, run("ssi", 200)}, fix("a", 100)))
 	want(t, "a0", order(base, fix("a", 9001, incorrect)))
 	want(t, "ab0 ba0", order(base, fix("a", 950), fix("b", 1000)), order(base, fix("a", 949), fix("b", 1000)))

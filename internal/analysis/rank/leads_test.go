@@ -33,7 +33,7 @@ func TestCrossovers(t *testing.T) {
 		}, ""},
 		{"unsorted", "throughput", changed(fake.TwoProtocols("ops", -20, -10, 10), func(all []*result.Result) { all[0], all[4] = all[4], all[0] }), "b>a 2-3"},
 		{"failed run", "throughput", changed(fake.TwoProtocols("ops", -20, -10, 10), func(all []*result.Result) { all[2].Verdict = result.VerdictIsolation }), "b>a 1-3"},
-		{"unstable run", "throughput", changed(fake.TwoProtocols("ops", -20, -10), func(all []*result.Result) { all[2].Unstable = true }), ""},
+		{"unstable run", "throughput", changed(fake.TwoProtocols("ops", -20, -10), func(all []*result.Result) { all[2].Evidence().Backlog.Grows = true }), ""},
 		{"weaker", "throughput", changed(fake.TwoProtocols("ops", -20, 20), func(all []*result.Result) {
 			all[1].Isolation, all[3].Isolation = result.Isolation{}, result.Isolation{}
 		}), ""},
@@ -119,15 +119,16 @@ func TestShortRunLeavesTheFixUndecided(t *testing.T) {
 		committed  uint64
 		want       string
 	}{{200, 100, "retry"}, {50, 100, ""}, {200, 4000, ""}} {
-		ageing := &result.Result{Spec: []byte(`{"clients":10}`), Throughput: c.throughput, Unstable: true, WindowNS: 100}
+		ageing := &result.Result{Spec: []byte(`{"clients":10}`), Throughput: c.throughput, WindowNS: 100}
+		ageing.Evidence().Backlog.Grows = true
 		ageing.Verdict, ageing.Committed, ageing.OldestNS = result.VerdictOK, c.committed, 90
 		all := []rank.Fix{
 			{Name: "baseline", Result: &result.Result{}},
 			{Name: "locks", Right: true, Result: &result.Result{Throughput: 100}},
 			{Name: "retry", Right: true, Result: ageing},
 		}
-		if got := rank.UndecidedFix(all, nil); got != c.want || !ageing.Unstable {
-			t.Errorf("%+v: got %q; the run is marked unstable: %t", c, got, ageing.Unstable)
+		if got := rank.UndecidedFix(all, nil); got != c.want || !ageing.Unstable() {
+			t.Errorf("%+v: got %q; the run is marked unstable: %t", c, got, ageing.Unstable())
 		}
 	}
 }

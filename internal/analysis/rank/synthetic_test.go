@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
 
@@ -38,7 +39,7 @@ func run(settings string, value float64, options ...option) *result.Result {
 
 func weak(r *result.Result)       { r.Isolation.Promised = "snapshot-isolation" }
 func unisolated(r *result.Result) { r.Isolation.Promised = "none" }
-func unsteady(r *result.Result)   { r.MarkUnsteady("transient") }
+func unsteady(r *result.Result)   { fake.Unsteady(r) }
 func livelocked(r *result.Result) { r.Verdict = result.VerdictLivelocked }
 func incorrect(r *result.Result)  { r.Verdict = result.VerdictIsolation }
 func noCommits(r *result.Result)  { r.Committed = 0 }
@@ -49,8 +50,8 @@ func faulted(r *result.Result) {
 }
 
 func tooShort(r *result.Result) {
-	r.MarkUnsteady("backlog")
-	r.Unstable, r.OldestNS = true, 1
+	fake.Unsteady(r)
+	r.Evidence().Backlog.Grows, r.OldestNS = true, 1
 }
 
 func within(half float64) option {

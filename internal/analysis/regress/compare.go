@@ -9,7 +9,6 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
@@ -69,10 +68,10 @@ func Compare(old, new []*result.Result, tolerance Tolerance) (*Report, error) {
 	return rep, nil
 }
 
-// prepare returns results in the current form that are safe to print. A program that embeds the simulator passes them
-// as they were stored. It leaves out predictions, which change with each fit. others is the other side.
+// prepare returns results that are safe to print. It leaves out predictions, which change with each fit. others is the
+// other side.
 func prepare(results, others []*result.Result) []*result.Result {
-	return result.Printable(runset.Align(upgrade.Results(runset.WithoutPredictions(results)), others...))
+	return result.Printable(runset.Align(runset.WithoutPredictions(results), others...))
 }
 
 // firstMismatch names a setting in which a baseline run differs from all new ones, or returns "".
@@ -232,7 +231,7 @@ func (rep *Report) count(pairs []pair) bool {
 // sameMeasurements reports whether two runs agree on the metrics that every release defines alike. Runs with equal
 // digests differ in them only if a file was edited, or if the program measures the same events differently.
 func sameMeasurements(a, b *result.Result) bool {
-	return a.Committed == b.Committed && a.Throughput == b.Throughput && a.AbortRatio == b.AbortRatio && upgrade.SameLatency(a, b)
+	return a.Committed == b.Committed && a.Throughput == b.Throughput && a.AbortRatio == b.AbortRatio && sameLatency(a, b)
 }
 
 // significant returns the changes that are significant after Holm's correction, and counts the tests. The metrics that

@@ -31,7 +31,7 @@ func TestLikeIsComparedWithLike(t *testing.T) {
 	givingUp, rarer := shop(result.Class{Name: "buy", Committed: 70, GivenUp: 30}), shop(group("buy", 40, 2000))
 	different := []FindingKind{DifferentWork}
 	plain := func(r *result.Result) { r.Isolation.Promised = "serializable" }
-	unstable := func(r *result.Result) { r.Unstable = true }
+	unstable := func(r *result.Result) { r.Evidence().Backlog.Grows = true }
 	for name, c := range map[string]struct {
 		old, new edit
 		rate     float64

@@ -8,7 +8,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/upgrade"
 	"interleave/reports/result"
 )
 
@@ -158,7 +157,7 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 		}
 	}
 	redefined := slices.ContainsFunc(pairs, func(p pair) bool {
-		return starvedDefinition(p.old) != starvedDefinition(p.new) || upgrade.ThresholdLowered(p.old, p.new) || upgrade.ThresholdLowered(p.new, p.old)
+		return starvedDefinition(p.old) != starvedDefinition(p.new) || thresholdLowered(p.old, p.new) || thresholdLowered(p.new, p.old)
 	})
 	for _, m := range metrics {
 		starves := func(p pair) bool { return m.requestsIn(p.old).Starved+m.requestsIn(p.new).Starved > 0 }

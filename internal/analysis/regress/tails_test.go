@@ -24,7 +24,7 @@ func TestCompareTails(t *testing.T) {
 	}
 	recovery := func(r *result.Result, v int64) {
 		if fake.AddFault(r, result.Availability{}); v > 0 {
-			r.Availability.RecoveryNS = new(v * milli)
+			r.Availability.Verdict, r.Availability.RecoveryNS = result.Recovered, new(v*milli)
 		}
 	}
 	degraded := func(r *result.Result, v int64) { outage(r, 1000); r.Availability.DegradedNS = new(v * milli) }

@@ -8,7 +8,7 @@ import (
 )
 
 func TestMissesOfAThreshold(t *testing.T) {
-	unsteady := func(r *result.Result) { r.Unsteady = "drifts" }
+	unsteady := func(r *result.Result) { r.Evidence().Drifts = true }
 	runs := []*result.Result{
 		edited(rate(101), peakAt(8)), edited(rate(101), unsteady), edited(rate(100), unsteady), edited(rate(40)),
 		edited(peakAt(1), func(r *result.Result) { r.Peak.Shape = result.PeakNone }),

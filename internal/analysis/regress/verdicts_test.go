@@ -51,7 +51,7 @@ func TestCompare(t *testing.T) {
 		return r
 	}
 	overloaded := fake.Run("a", 100, 3)
-	overloaded.Unstable = true
+	overloaded.Evidence().Backlog.Grows = true
 	var many []*result.Result
 	for i := range 5 {
 		many = append(many, fake.Run("a", 1, 1, "protocol", fmt.Sprint("p", i)))

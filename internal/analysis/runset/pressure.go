@@ -27,7 +27,7 @@ func ConflictShare(r *result.Result) float64 {
 // busy at any load.
 func HighestUtilization(r *result.Result) (highest float64) {
 	for _, s := range r.Resources.Stations {
-		if s.Device() != result.StationLogDisk {
+		if s.Kind != result.StationLogDisk {
 			highest = max(highest, s.Utilisation)
 		}
 	}
@@ -38,7 +38,7 @@ func HighestUtilization(r *result.Result) (highest float64) {
 // batch, which they only make larger.
 func Bottlenecked(r *result.Result) bool {
 	relieved := []note.Kind{note.ClientsSaturated, note.EpochBound, note.FsyncBound}
-	return slices.ContainsFunc(r.TypedNotes(), func(n result.Note) bool {
+	return slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool {
 		return n.Category == note.Bottleneck && !slices.Contains(relieved, n.Kind)
 	})
 }

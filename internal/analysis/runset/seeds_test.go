@@ -78,7 +78,8 @@ func TestLabels(t *testing.T) {
 }
 
 func TestUnsteadyRunsHaveNoInterval(t *testing.T) {
-	kinds := map[rune]*result.Result{'.': {Committed: 9}, '~': {Unsteady: "drifts"}, 'U': {Unstable: true}, 'L': {Verdict: result.VerdictLivelocked}}
+	kinds := map[rune]*result.Result{'.': {Committed: 9}, '~': {}, 'U': {}, 'L': {Verdict: result.VerdictLivelocked}}
+	kinds['~'].Evidence().Drifts, kinds['U'].Evidence().Backlog.Grows = true, true
 	for pattern, want := range map[string]bool{"": true, "..": true, "~..": true, "~.": false, "~~...": true, "~~..": false, "...U": false, "...L": false} {
 		var runs []*result.Result
 		for _, kind := range pattern {

@@ -23,21 +23,17 @@ func TestStarvedShareIsUndefinedInAShortRun(t *testing.T) {
 		after := func(ns int64) *result.Starvation {
 			return &result.Starvation{Threshold: &result.Threshold{AfterNS: ns}}
 		}
-		original := &result.Result{
+		r := &result.Result{
 			WarmupNS: 400, WindowNS: 500, OldestNS: c.oldest, Committed: 20, StarvedCount: 1, Starved: 0.05, Starvation: &result.Starvation{},
 			Classes: []result.Class{
 				{Name: "slow", Committed: 10, Starved: c.starved, Unfinished: c.unfinished, Starvation: after(c.threshold)},
 				{Name: "fast", Committed: 10, Starved: 1, Unfinished: 1, Starvation: after(10)},
 			},
 		}
-		r := new(*original)
-		MarkCensored(r)
+		r.MarkCensored()
 		for class, want := range map[string]bool{"all": c.defined, "slow": c.defined, "fast": true} {
-			if _, defined := r.Measure(class, "starved"); defined != want || StarvedUndefined(class, original, r) == want {
+			if _, defined := r.Measure(class, "starved"); defined != want || StarvedUndefined(class, &result.Result{}, r) == want {
 				t.Errorf("%+v, class %s: defined is not %v, alone or beside another seed", c, class, want)
-			}
-			if StarvedUndefined(class, original) {
-				t.Errorf("%+v: class %s of the original has changed", c, class)
 			}
 		}
 	}

@@ -71,7 +71,6 @@ func (f *Finished) Assess(r *result.Result) {
 	if e.Steadiness() != 0 {
 		r.Confidence.Withdraw()
 	}
-	r.StoreOutcome()
 	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
 		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits()}))
 	}

@@ -36,7 +36,6 @@ func Mark(r *result.Result, b Backlog, throughput Transient) {
 	if e.Steadiness() != 0 || includesNegative {
 		r.Confidence.Withdraw()
 	}
-	r.StoreOutcome()
 }
 
 // grows reports whether old requests accumulated over the window.

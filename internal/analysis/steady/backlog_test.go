@@ -81,8 +81,8 @@ func TestMark(t *testing.T) {
 			r.Confidence = result.Confidence{Batches: 10, Throughput: result.Interval{Mean: 200, Half: c.half}}
 		}
 		Mark(r, Backlog{1, c.openLoop, c.old, c.growth / 100}, c.transient)
-		if r.Unsteady != c.want || r.Unstable != (c.old > 0) || r.HasInterval() != c.interval {
-			t.Errorf("%+v: %q, unstable %v, interval %v", c, r.Unsteady, r.Unstable, r.HasInterval())
+		if r.Unsteady() != c.want || r.Unstable() != (c.old > 0) || r.HasInterval() != c.interval {
+			t.Errorf("%+v: %q, unstable %v, interval %v", c, r.Unsteady(), r.Unstable(), r.HasInterval())
 		}
 	}
 }

@@ -16,11 +16,11 @@ func runOf(letter rune) *result.Result {
 	case 'w':
 		r.AddNotes(note.WindowTooShort.Note())
 	case 'u':
-		r.MarkUnsteady("transient")
+		r.Evidence().Drifts = true
 	case 't':
-		r.Unsteady, r.Unstable, r.OldestNS = "backlog", true, 100
+		r.Evidence().Backlog.Grows, r.OldestNS = true, 100
 	case 'X':
-		r.Unsteady, r.Unstable = "backlog", true
+		r.Evidence().Backlog.Grows = true
 	case 'S':
 		r.Verdict = result.VerdictStalled
 	case 'F':
@@ -121,14 +121,15 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 		{"full queue", openLoop(10, 1), false},
 	} {
 		r := &result.Result{
-			Spec: []byte(`{"clients":10}`), Verdict: result.VerdictOK, Unstable: true, Starvation: &result.Starvation{},
+			Spec: []byte(`{"clients":10}`), Verdict: result.VerdictOK, Starvation: &result.Starvation{},
 			Committed: 400, Unfinished: 10, WindowNS: 100, OldestNS: 26,
 		}
+		r.Evidence().Backlog.Grows = true
 		c.change(r)
 		if s := Of(&result.Result{}, r, &result.Result{}); s.Has(outcome.TooShort) != c.want || !s.BacklogGrows() || s.Evidence != r {
 			t.Errorf("%s: got %+v", c.name, s)
 		}
-		if r.Unstable = false; Of(r).Has(outcome.TooShort) {
+		if r.Evidence().Backlog.Grows = false; Of(r).Has(outcome.TooShort) {
 			t.Errorf("%s: a stable run is too short", c.name)
 		}
 	}

@@ -126,7 +126,7 @@ func (l *Lab) run(ctx context.Context, o *Outcome, c *Case, given map[string]str
 	if err = cmp.Or(err, failed); err != nil {
 		return err
 	}
-	if server, found := note.Find(res.TypedNotes(), note.ModelledServer); found {
+	if server, found := note.Find(res.NoteDetails, note.ModelledServer); found {
 		o.Server = server.Args.Detail
 	}
 	o.result.run, o.result.inputs, o.Text = res, l.inputs(c), ofRun(res)

@@ -171,7 +171,7 @@ func testbedCosts(costs Settings) Settings {
 
 // ignores reports whether a run notes that a setting made no difference to it.
 func ignores(r *reports.Result, setting string) bool {
-	return slices.ContainsFunc(r.TypedNotes(), func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
+	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
 }
 
 // commonValues returns the settings of an unknown that have one value in all samples, and an effect on some result.

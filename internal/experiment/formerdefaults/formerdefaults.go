@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -97,12 +96,11 @@ func rewrite(settings json.RawMessage, params, appended map[string]string) json.
 // Needed reports whether the command of a stored result repeats it only with the defaults of the result's version.
 func Needed(r *reports.Result) bool {
 	then, err := spec.StoredRun(r.Spec, r.Version)
-	return err == nil && r.Measured == nil && then.Command() != upgrade.Result(r).Command
+	return err == nil && r.Measured == nil && then.Command() != r.Command
 }
 
 // PinnedCommand returns the command of a stored result, with --defaults if that is needed to repeat its run.
-func PinnedCommand(stored *reports.Result) string {
-	r := upgrade.Result(stored)
+func PinnedCommand(r *reports.Result) string {
 	if Needed(r) {
 		return spec.CurrentCommand(r.Command) + " --defaults " + r.Version
 	}

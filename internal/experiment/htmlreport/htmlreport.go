@@ -65,7 +65,7 @@ func DrawClients(ctx context.Context, replay Replay, results []*reports.Result) 
 	}
 	stretches := make([]*timeline.Stretch, len(runs))
 	for i, run := range runs {
-		if _, inexact := note.Find(plan.Runs[i].TypedNotes(), note.ModelInexact); inexact {
+		if _, inexact := note.Find(plan.Runs[i].NoteDetails, note.ModelInexact); inexact {
 			run.Replication = "raft" // value: a replay cannot start again on the library, as the run did
 		}
 		stretches[i] = plan.Stretch()

@@ -50,7 +50,7 @@ func TestEstimateOfALoad(t *testing.T) {
 	want(t, "false false false true", e.saturated, e.truncated, e.backingOff, of(inBackoff(measured(1, 1), 51)).backingOff)
 	want(t, "true true", of(measured(1, 1, note.WarmupTooShort)).truncated, of(measured(1, 1, note.WindowTooShort)).truncated)
 	r := measured(1, 100, note.CPUSaturated)
-	r.Unstable = true
+	r.Evidence().Backlog.Grows = true
 	want(t, "unstable false true false", of(measured(1, 1), r).excluded, of(r).undecided, of(r).saturated, of(r).truncated)
 	r.OldestNS = r.WindowNS
 	want(t, "unstable true", of(r).excluded, of(r).undecided)

@@ -58,7 +58,7 @@ func TestDisturbedSliceIsNamed(t *testing.T) {
 		}
 		r := &result.Result{Measured: &result.Measurement{Procedure: procedure}}
 		s.describe(r, 1)
-		if n, _ := note.Find(r.TypedNotes(), note.SliceDisturbed); n.Text != want {
+		if n, _ := note.Find(r.NoteDetails, note.SliceDisturbed); n.Text != want {
 			t.Errorf("%v: got %q, want %q", rates, n.Text, want)
 		}
 	}

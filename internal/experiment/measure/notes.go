@@ -35,11 +35,10 @@ func (s *Study) describe(r *result.Result, i int) {
 		share := stats.Ratio(n, n+r.Requests()-r.Unfinished)
 		r.AddNotes(note.ArrivalsRejected.With(note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
 	}
-	r.StoreOutcome()
 	if o := r.Outcome(); o.Has(outcome.NotSteady) && !r.Faulted() {
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: cmp.Or(r.Evidence().Reason(), o.Kind())}))
 	}
-	for _, n := range predicted.TypedNotes() {
+	for _, n := range predicted.NoteDetails {
 		ofPlan := n.Kind == note.FaultInWarmup || n.Kind == note.FaultNotStarted && !r.Faulted()
 		if ofPlan || n.Category == note.Ignored || n.Category == note.Departure || n.Category == note.Caveat {
 			r.AddNotes(n)

@@ -47,7 +47,7 @@ func TestNumberOfSlices(t *testing.T) {
 	} {
 		t.Chdir(t.TempDir())
 		s, cluster := studyOf(t, "clients: 1, "+yaml)
-		_, noted := note.Find(measureAll(s, slowFit)[1].TypedNotes(), note.Unsliced)
+		_, noted := note.Find(measureAll(s, slowFit)[1].NoteDetails, note.Unsliced)
 		var requests []int
 		for _, c := range cluster.configs {
 			requests = append(requests, c.Requests)

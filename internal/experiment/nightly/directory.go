@@ -16,7 +16,6 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
@@ -177,7 +176,7 @@ func readResults(path string) ([]*reports.Result, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	return upgrade.Results(results), nil
+	return results, nil
 }
 
 func (d *directory) writeResults(name string, results []*reports.Result, commit string) error {

@@ -152,7 +152,7 @@ func TestEveryNightStatesItsCaveatsAndThroughputs(t *testing.T) {
 	wantText(t, f.summary(nil), "identical to the baseline", "2pl under uniform keys 1,002/s ±0.2%")
 
 	f = newFixture(t)
-	f.engine = after(steadily, func(_ spec.Run, r *reports.Result) { r.Unstable = true })
+	f.engine = after(steadily, func(_ spec.Run, r *reports.Result) { r.Evidence().Backlog.Grows = true })
 	const unstable = "Unstable: 2pl under uniform keys does not sustain the load"
 	for range 2 {
 		text := f.summary(nil)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -104,7 +105,7 @@ func TestReplayFindsADifference(t *testing.T) {
 	for field, change := range map[string]func(*reports.Result){
 		"digest":    func(r *reports.Result) { r.Digest = "0" },
 		"resources": func(r *reports.Result) { r.Resources.Fsyncs++ },
-		"unsteady":  func(r *reports.Result) { r.Unsteady += "x" },
+		"unsteady":  func(r *reports.Result) { r.Evidence().Stated = &outcome.Flags{Unsteady: "x"} },
 	} {
 		faulty := func(ctx context.Context, s spec.Run, o sim.Options) (*reports.Result, error) {
 			r, err := sim.Run(ctx, s, o)

@@ -30,7 +30,7 @@ func pipelined(factor float64, alter model) model {
 	}
 }
 
-func unsteady(_ *spec.Run, out *reports.Result) { out.Unsteady = "still rising" }
+func unsteady(_ *spec.Run, out *reports.Result) { out.Evidence().Drifts = true }
 
 func shortWindow(_ *spec.Run, out *reports.Result) {
 	n := result.Note{Kind: note.WindowTooShort, Text: "the window is too short"}

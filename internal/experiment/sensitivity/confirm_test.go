@@ -30,7 +30,7 @@ func TestAConfirmationEndsWhenItsAnswerIsKnown(t *testing.T) {
 			}
 		}, unchanged, "occ --pipeline", freshSeeds / 2},
 		"the leader's runs are too short": {1.3, func(_ *spec.Run, out *reports.Result) {
-			out.Unstable, out.Unsteady, out.WindowNS, out.OldestNS = true, "the backlog keeps growing", 1e9, 1e9
+			out.Evidence().Backlog.Grows, out.WindowNS, out.OldestNS = true, 1e9, 1e9
 		}, unchanged, "", 1},
 		"the rival fails a check": {3, unchanged, func(r *spec.Run, out *reports.Result) {
 			if r.Seed == seedsPerBlock+2 {

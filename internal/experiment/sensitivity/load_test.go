@@ -52,7 +52,7 @@ func TestTheSearchOverLoadEnds(t *testing.T) {
 func TestLoadOfAnOpenLoop(t *testing.T) {
 	r := analyze(t, twoProtocols+" --rate 100", varying("fsync"), noisy(func(r *spec.Run, out *reports.Result) {
 		capacity := map[string]float64{"2pl": 1000, "occ": 3000}[r.Protocol]
-		out.Throughput, out.Unstable = min(r.Rate, capacity), r.Rate > capacity
+		out.Throughput, out.Evidence().Backlog.Grows = min(r.Rate, capacity), r.Rate > capacity
 	}))
 	wantText(t, r, senstext.Brief, "requests/s): see the table", "--clients peak in place of --rate", "occ leads --rate 1600 – 2pl unstable")
 }

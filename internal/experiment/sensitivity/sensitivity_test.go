@@ -213,7 +213,7 @@ func TestWhatCannotWin(t *testing.T) {
 	for reason, with := range map[string]func(*reports.Result){
 		"Undecided (weaker)":                                  func(r *reports.Result) { r.Isolation.Promised = "snapshot" },
 		"Undecided (gave up)":                                 func(r *reports.Result) { r.GivenUp, r.Classes[0].GivenUp = 100, 100 },
-		"Untested (not in steady state)":                      func(r *reports.Result) { r.Unsteady = "still rising" },
+		"Untested (not in steady state)":                      func(r *reports.Result) { r.Evidence().Drifts = true },
 		"Untested (failed)":                                   func(r *reports.Result) { r.Verdict = reports.VerdictDurability },
 		"Undecided (2pl and occ do not differ significantly)": func(r *reports.Result) { r.Throughput = 1020 },
 	} {

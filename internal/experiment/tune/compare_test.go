@@ -76,7 +76,7 @@ func TestGainsFollowTheRulesOfARanking(t *testing.T) {
 		{"few rollbacks", "", rollBack(1), tunereport.Improved, "improved", ""},
 		{"rollbacks", "", rollBack(100), tunereport.NotSignificant, "not comparable", "Rollbacks: "},
 		{"a missing class", "", func(r *reports.Result) { r.Classes[1].Committed = 0 }, tunereport.NotSignificant, "not comparable", "No commits: "},
-		{"a transient", " --crash n1@300ms+2s", func(r *reports.Result) { r.Unsteady = "drifts" }, tunereport.NotSignificant, "not tested", "Not in steady state: "},
+		{"a transient", " --crash n1@300ms+2s", func(r *reports.Result) { r.Evidence().Drifts = true }, tunereport.NotSignificant, "not tested", "Not in steady state: "},
 	} {
 		report, _ := tuned(t, "--protocol occ"+c.flags, Options{Minimize: "p99", Vary: []string{"mpl=4"}, Budget: 40}, func(r *spec.Run, out *reports.Result) {
 			out.Classes = []reports.Class{{Name: "short", Committed: 800}, {Name: "long", Committed: 200}}
@@ -110,7 +110,7 @@ func TestTransientIsInfeasibleIfEverySeedMisses(t *testing.T) {
 	for constraint, want := range map[string]tunereport.Status{"p99 < 100ms": tunereport.Infeasible, "p99 < 102ms": tunereport.Inconclusive} { // order: independent cases
 		o := Options{SubjectTo: []string{constraint}, Vary: []string{"mpl=4"}, Budget: 40}
 		report, _ := tuned(t, "--protocol occ --crash n1@300ms+2s", o, func(r *spec.Run, out *reports.Result) {
-			out.Unsteady, out.Latency.P99NS = "drifts", 101e6+int64(r.Seed%5)*1e6
+			out.Evidence().Drifts, out.Latency.P99NS = true, 101e6+int64(r.Seed%5)*1e6
 		})
 		if got := report.Best[0].Status; got != want {
 			t.Errorf("%s: %s, want %s", constraint, got, want)

@@ -157,7 +157,7 @@ func TestTooLittleDataIsNoWin(t *testing.T) {
 		{4000, tunereport.Feasible, "now stable"},
 	} {
 		report, _ := tuned(t, "--protocol occ --clients 10", Options{Budget: 40, Vary: []string{"mpl"}}, func(r *spec.Run, result *reports.Result) {
-			result.Committed, result.OldestNS, result.Unstable = c.committed, result.WindowNS, r.Get("mpl") == "0"
+			result.Committed, result.OldestNS, result.Evidence().Backlog.Grows = c.committed, result.WindowNS, r.Get("mpl") == "0"
 		})
 		if text := textOf(report); report.Best[0].Status != c.status || !strings.Contains(text, c.want) {
 			t.Errorf("%d commits: status %s, want %s and %q in: %s", c.committed, report.Best[0].Status, c.status, c.want, text)

@@ -33,7 +33,7 @@ func TestWinnerSurvivesShortRuns(t *testing.T) {
 			}
 			result.Committed *= 2
 			if c.affected(r) && r.Requests < 6000 && !r.ExtendsRequests() {
-				result.Unstable, result.OldestNS = true, result.WindowNS
+				result.Evidence().Backlog.Grows, result.OldestNS = true, result.WindowNS
 				result.AddNotes(note.Unsteady.With(note.Args{Detail: "too short", Changes: note.Changes{}.Set("requests", "7000")}))
 			}
 		})

@@ -137,9 +137,9 @@ func TestObjectiveCannotBeMetByDoingLess(t *testing.T) {
 		"turning away":   func(r *reports.Result) { r.TurnedAway = 50 },
 		"few commits":    func(r *reports.Result) { r.Committed = 400 },
 		"livelock":       func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked },
-		"backlog":        func(r *reports.Result) { r.Unstable = true },
+		"backlog":        func(r *reports.Result) { r.Evidence().Backlog.Grows = true },
 		"overload":       func(r *reports.Result) { r.Starvation = &reports.Starvation{OverThreshold: r.Requests()} },
-		"transient":      func(r *reports.Result) { r.Unsteady = "still warming up" },
+		"transient":      func(r *reports.Result) { r.Evidence().Drifts = true },
 		"a failed check": func(r *reports.Result) { r.Verdict = reports.VerdictIsolation },
 	} {
 		report, _ := tuned(t, "--protocol occ", Options{Minimize: "p99", Vary: []string{"mpl=1,8"}, Budget: 60}, func(r *spec.Run, result *reports.Result) {
@@ -234,7 +234,7 @@ func TestShortWindowsNeedNoSteadyState(t *testing.T) {
 	report, _ := tuned(t, "--protocol occ", Options{Vary: []string{"mpl"}, Budget: 120}, func(r *spec.Run, result *reports.Result) {
 		if r.MPL == 8 {
 			if result.Committed *= 2; r.Requests < 2000 {
-				result.Unsteady = "still warming up"
+				result.Evidence().Drifts = true
 			}
 		}
 	})

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"interleave/internal/analysis/outcome"
 	"interleave/reports"
 )
 
@@ -18,8 +19,8 @@ func ignoreBuildDifferences(stored, repeated *reports.Result) {
 		stored.Peak = new(*stored.Peak)
 		stored.Peak.Command = repeated.Peak.Command
 	}
-	if stored.Unsteady != "" && repeated.Unsteady != "" {
-		stored.Unsteady = repeated.Unsteady
+	if stored.Unsteady() != "" && repeated.Unsteady() != "" {
+		stored.Evidence().Stated = &outcome.Flags{Unsteady: repeated.Unsteady(), Unstable: stored.Unstable(), Overloaded: stored.Overloaded()}
 	}
 	counters := map[string]uint64{} // A build may add counters.
 	maps.Copy(counters, repeated.ProtocolExtra)

@@ -5,9 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/upgrade"
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -35,7 +36,7 @@ func parseData(text string, columns []string) (header []string, rows []dataRow, 
 	}
 	for _, name := range append([]string{"protocol", "kind", "metric", "value", "half_width"}, columns...) {
 		if !slices.Contains(header, name) {
-			return nil, nil, fmt.Errorf("only one of them has the column %s", input.Printable(name))
+			return nil, nil, fmt.Errorf("the column %s is missing", input.Printable(name))
 		}
 	}
 	for i, record := range records[1:] {
@@ -64,14 +65,6 @@ func (c dataChange) row() dataRow {
 
 func (c dataChange) onlyInterval() bool {
 	return c.stored.line > 0 && c.now.line > 0 && c.stored.value == c.now.value
-}
-
-// isCorrectionOf reports whether the change is to a value or an interval that the given release computed differently.
-func (c dataChange) isCorrectionOf(release string) bool {
-	if c.now.line > 0 && upgrade.ValueCorrected(c.stored.metric, release) {
-		return true
-	}
-	return c.stored.kind != "run" && c.onlyInterval() && upgrade.IntervalCorrected(c.stored.metric, c.stored.kind != "mean", release)
 }
 
 // String describes the change in three lines.
@@ -117,40 +110,42 @@ func diffData(stored, regenerated string) (changes []dataChange, err error) {
 	return changes, nil
 }
 
-// dataChanges compares the experiment's data.csv with its stored runs.
-func (e *experiment) dataChanges() ([]dataChange, error) {
+// checkData checks the data.csv of another build of this release against the stored runs. Every cell must agree.
+func (e *experiment) checkData() error {
 	var regenerated strings.Builder
 	if err := reports.WriteCSV(&regenerated, e.original); err != nil {
-		return nil, err
+		return err
 	}
 	changes, err := diffData(e.files[store.DataFile], regenerated.String())
 	if err != nil {
-		return nil, mismatchf("%s cannot be compared with the regenerated file: %v", store.DataFile, err)
+		return mismatchf("%s cannot be compared with the regenerated file: %v", store.DataFile, err)
 	}
-	return changes, nil
+	if changes != nil {
+		return mismatchf("%s disagrees with the stored runs: %v", store.DataFile, changes[0])
+	}
+	return nil
 }
 
-// dataHasExactlyTheRuns reports whether data.csv has the values of all stored runs, and of no others. It ignores the
-// statistics over seeds, which depend on the order of the runs.
-func (e *experiment) dataHasExactlyTheRuns() bool {
-	changes, err := e.dataChanges()
-	return err == nil && !slices.ContainsFunc(changes, func(c dataChange) bool { return c.row().kind == "run" && !c.isCorrectionOf(e.stored[0].Version) })
-}
-
-// checkData checks the data.csv of another build against the stored runs. Every cell must agree, except
-// those that were corrected since. It returns the metrics of those.
-func (e *experiment) checkData() (corrected []string, err error) {
-	changes, err := e.dataChanges()
+// checkRunsInData checks that a run file has been neither added nor removed, which no checksum shows. It tells the runs in
+// data.csv by their throughput, which every release derives alike.
+func (e *experiment) checkRunsInData() error {
+	_, rows, err := parseData(e.files[store.DataFile], []string{"class"})
 	if err != nil {
-		return nil, err
+		return mismatchf("%s cannot be read: %v", store.DataFile, err)
 	}
-	for _, c := range changes {
-		if !c.isCorrectionOf(e.stored[0].Version) {
-			return nil, mismatchf("%s disagrees with the stored runs: %v", store.DataFile, c)
+	rows = slices.DeleteFunc(rows, func(r dataRow) bool { return r.kind != "run" || r.key != metric.All || r.metric != "throughput" })
+	for i, stored := range e.stored {
+		at := slices.IndexFunc(rows, func(r dataRow) bool {
+			throughput, err := strconv.ParseFloat(r.value, 64)
+			return err == nil && throughput == stored.Throughput
+		})
+		if at < 0 {
+			return mismatchf("%s is not among the runs of %s", input.Printable(e.names[i]), store.DataFile)
 		}
-		if !slices.Contains(corrected, c.stored.metric) {
-			corrected = append(corrected, c.stored.metric)
-		}
+		rows = slices.Delete(rows, at, at+1)
 	}
-	return corrected, nil
+	if len(rows) > 0 {
+		return mismatchf("the file of the run in line %d of %s is missing", rows[0].line, store.DataFile)
+	}
+	return nil
 }

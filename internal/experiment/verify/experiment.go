@@ -11,9 +11,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
-	"interleave/internal/base/semver"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/autoseed"
 	"interleave/internal/experiment/htmlreport"
@@ -28,18 +26,18 @@ import (
 
 // experiment is a set of stored results under verification: the --out directory of a sweep or of a search, or a
 // JSON file. It is checked in two steps. It is intact if its checksums match and its files agree with each other,
-// and it is reproduced if this build gives the same results. Only the first step can prove damage to the results
-// of another release.
+// and it is reproduced if this build gives the same results. Another release may have derived other metrics and files
+// from the same events, so only the digests of its results are compared, and only the first step can prove damage.
 type experiment struct {
 	dir      string
 	files    map[string]string // the checksum file and the files that it lists, by name; nil except for a sweep
-	spec     *spec.Spec        // nil except for a sweep
+	spec     *spec.Spec        // nil except for a sweep of this release
 	searches []storedSearch    // empty except for the directory of a search that has its request
 	runs     []spec.Run
 	names    []string          // the file name or the number of each run
-	stored   []*reports.Result // the stored result of each run, upgraded
+	stored   []*reports.Result // the stored result of each run
 	builds   []string          // the distinct build IDs of the stored results; nil for a JSON file
-	// original has the same results as they were stored. The files of a sweep are regenerated from them.
+	// original has the same results with their rows, and any measured ones. The files are regenerated from them.
 	original []*reports.Result
 	measured int // the number of measured results, which are only in original
 	// otherSource is set unless the results are known to come from the same source as this program.
@@ -86,13 +84,9 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 		return err
 	}
 	e.noteOtherCode(v)
-	if e.files != nil && e.otherSource {
-		corrected, err := e.checkData()
-		if err != nil {
+	if e.files != nil && e.otherSource && !e.madeByOtherRelease() {
+		if err := e.checkData(); err != nil {
 			return err
-		}
-		if corrected != nil {
-			v.notef("data.csv has the former values or confidence intervals of %s, which are now computed differently", strings.Join(corrected, " and "))
 		}
 	}
 	jobs := pool.NewJobs(e.runs)
@@ -114,13 +108,17 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 	if e.measured > 0 {
 		return e.concludeMeasurement(v)
 	}
-	summary := fmt.Sprintf("%s reproduced: identical events and metrics\n", units.Plural(len(results), "run"))
+	summary := e.describeReproduced("run")
 	if e.files == nil {
 		derived, err := e.reproduceSearches(v, results)
 		if err == nil {
 			fmt.Fprint(v.Out, summary, derived)
 		}
 		return err
+	}
+	if e.madeByOtherRelease() {
+		fmt.Fprint(v.Out, summary, checksumsMatch)
+		return nil
 	}
 	if err := e.checkAutoSeeds(results); err != nil {
 		return err
@@ -139,6 +137,17 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 	}
 	fmt.Fprint(v.Out, summary, describeRegenerated(len(files), changed))
 	return nil
+}
+
+// describeReproduced returns the lines that say what was found to be identical. noun names one of the results.
+func (e *experiment) describeReproduced(noun string) string {
+	count := units.Plural(len(e.stored), noun)
+	at := slices.IndexFunc(e.stored, isOfOtherRelease)
+	if at < 0 {
+		return count + " reproduced: identical events and metrics\n"
+	}
+	return count + " reproduced: identical events\n" +
+		"metrics were not compared: that needs Interleave " + input.Printable(e.stored[at].Version) + ", which computed them\n"
 }
 
 // checkAutoSeeds returns a mismatchError if a sweep with automatic seeds has stopped before it should.
@@ -173,89 +182,67 @@ func (e *experiment) compareResults(v *Verifier, results []*reports.Result) erro
 	}
 	var differences []error
 	var changed []*reports.Result
-	var redefined []upgrade.Redefinition
-	sameEvents, valuesUnknown := 0, 0
+	valuesUnknown := 0
 	for i, r := range results {
-		stored, skipped, err := e.comparable(e.stored[i], r)
-		if err != nil {
-			return err
-		}
-		redefined = append(redefined, skipped...)
-		if err := e.compareRepetition(e.names[i], stored, r); err != nil {
+		if err := e.compareRepetition(e.names[i], e.stored[i], r); err != nil {
 			differences, changed = append(differences, err), append(changed, e.stored[i])
-			if r.Digest == e.stored[i].Digest {
-				sameEvents++
-			}
 		}
 		if e.stored[i].ValueDigest == "" {
 			valuesUnknown++
 		}
 	}
 	if differences != nil {
-		return e.changedResults(changed, sameEvents, differences[0])
+		return e.changedResults(changed, differences)
 	}
-	v.noteRedefined(redefined)
 	if valuesUnknown > 0 {
 		v.notef("written values were not compared for %s: older results have no value digest", units.Plural(valuesUnknown, "run"))
 	}
 	return nil
 }
 
-// noteRedefined names each redefinition once, oldest first.
-func (v *Verifier) noteRedefined(redefined []upgrade.Redefinition) {
-	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int {
-		return cmp.Or(semver.Compare(a.Release, b.Release), cmp.Compare(a.Measurements, b.Measurements))
-	})
-	for _, r := range slices.Compact(redefined) {
-		v.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
-	}
-}
-
-// changedResults returns the error for the stored runs that were not reproduced. sameEvents of them
-// differ only in their metrics or written values, and first is the first difference.
-func (e *experiment) changedResults(changed []*reports.Result, sameEvents int, first error) error {
+// changedResults returns the error for the stored runs that were not reproduced, given the difference of each.
+func (e *experiment) changedResults(changed []*reports.Result, differences []error) error {
 	count := fmt.Sprintf("%d of %s", len(changed), units.Plural(len(e.stored), "run"))
-	switch {
-	case e.madeByOtherRelease():
-		if sameEvents > 0 {
-			count += fmt.Sprintf(" (%d with identical events)", sameEvents)
-		}
-		return e.needsItsRelease("%s gives other results in %s, under %s", sim.Version, count, input.Printable(strings.Join(runset.Protocols(changed), ", ")))
+	switch own := slices.IndexFunc(changed, func(r *reports.Result) bool { return !isOfOtherRelease(r) }); {
+	case own < 0:
+		protocols := input.Printable(strings.Join(runset.Protocols(changed), ", "))
+		return e.needsReleaseOf(changed[0], fmt.Sprintf("%s gives other results in %s, under %s", sim.Version, count, protocols))
 	case e.otherSource:
-		return mismatchf("%s\nresults changed in %s, which another build may have stored", strings.TrimSpace(first.Error()), count)
+		return mismatchf("%s\nresults changed in %s, which another build may have stored", strings.TrimSpace(differences[own].Error()), count)
 	default:
-		return first
+		return differences[own]
 	}
-}
-
-// comparable returns a copy of a stored result that must equal its repetition. It also returns the redefined
-// measurements, which the copy takes from the repetition.
-func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Result, redefined []upgrade.Redefinition, err error) {
-	r = new(*stored)
-	if e.otherSource {
-		if r, redefined, err = upgrade.Comparable(stored, repeated); err != nil {
-			return nil, nil, err
-		}
-		ignoreBuildDifferences(r, repeated)
-	}
-	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
-	r.ConditionalSettings, r.AutoSeeds, r.ProtocolFile = nil, false, repeated.ProtocolFile
-	r.ValueDigest = cmp.Or(r.ValueDigest, repeated.ValueDigest)
-	return r, redefined, nil
 }
 
 // compareRepetition returns a mismatchError if the stored result of the named run differs from its repetition.
 func (e *experiment) compareRepetition(name string, stored, repeated *reports.Result) error {
-	if stored.Digest == repeated.Digest && stored.ValueDigest != repeated.ValueDigest {
-		return mismatchf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.ValueDigest), repeated.ValueDigest, input.Printable(e.program.Command(repeated.Command)))
+	differs := func(what, stored, now string) error {
+		return mismatchf("%s: %s\n  stored: %s\n  now:    %s\n  reproduce: %s", name, what, input.Printable(stored), now, input.Printable(e.program.Command(repeated.Command)))
 	}
-	x, errX := json.Marshal(stored)
+	switch {
+	case stored.Digest != repeated.Digest:
+		return differs("events differ (digest)", stored.Digest, repeated.Digest)
+	case stored.ValueDigest != "" && stored.ValueDigest != repeated.ValueDigest:
+		return differs("events match, but written values differ (value digest)", stored.ValueDigest, repeated.ValueDigest)
+	case isOfOtherRelease(stored):
+		return nil
+	}
+	x, errX := json.Marshal(e.comparable(stored, repeated))
 	y, errY := json.Marshal(repeated)
 	if err := errors.Join(errX, errY); err != nil || bytes.Equal(x, y) {
 		return err
 	}
-	if stored.Digest == repeated.Digest {
-		return mismatchf("%s: events match, but metrics differ (stored and now):\n%s", name, differingMetrics(x, y))
+	return mismatchf("%s: events match, but metrics differ (stored and now):\n%s", name, differingMetrics(x, y))
+}
+
+// comparable returns a copy of a stored result of this release that must equal its repetition.
+func (e *experiment) comparable(stored, repeated *reports.Result) *reports.Result {
+	r := new(*stored)
+	if e.otherSource {
+		ignoreBuildDifferences(r, repeated)
 	}
-	return mismatchf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.Digest), repeated.Digest, input.Printable(e.program.Command(repeated.Command)))
+	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
+	r.ConditionalSettings, r.AutoSeeds, r.ProtocolFile = nil, false, repeated.ProtocolFile
+	r.ValueDigest = repeated.ValueDigest
+	return r
 }

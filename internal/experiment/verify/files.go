@@ -62,7 +62,7 @@ func unlistedError(sumsFile, name string) error {
 }
 
 // compareFiles compares the stored files with those that this build renders from the stored
-// results. It returns the names of the files that another version merely rendered differently; checkData has
+// results. It returns the names of the files that another build merely rendered differently; checkData has
 // compared the contents of its data.csv.
 func (e *experiment) compareFiles(sumsFile string, files, rendered map[string]string) (changed []string, err error) {
 	rendered = compressedAsStored(sumsFile, files, rendered)
@@ -112,6 +112,9 @@ func contentOf(name, text string) string {
 	}
 	return text
 }
+
+// checksumsMatch is the line on files that were not regenerated.
+const checksumsMatch = "all stored files match their checksums\n"
 
 // describeRegenerated returns the lines on so many regenerated files, of which changed were rendered differently.
 func describeRegenerated(files int, changed []string) string {

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
@@ -61,7 +60,7 @@ func (e *experiment) add(name string, r *reports.Result) {
 		return
 	}
 	e.names = append(e.names, name)
-	e.stored = append(e.stored, upgrade.Result(r))
+	e.stored = append(e.stored, r)
 }
 
 // restoreRuns takes the runs from the settings of the stored results, which have no spec.
@@ -79,12 +78,12 @@ func (e *experiment) restoreRuns() error {
 		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)
 		}
-		run, err := store.RequestedRun(stored)
+		run, err := runOf(stored)
 		if err == nil {
 			err = run.Validate()
 		}
-		if err != nil && e.madeByOtherRelease() {
-			return e.needsItsRelease("%s cannot be repeated by %s: %v", input.Printable(e.names[i]), sim.Version, err)
+		if err != nil && isOfOtherRelease(stored) {
+			return e.needsReleaseOf(stored, fmt.Sprintf("%s cannot be repeated by %s: %v", input.Printable(e.names[i]), sim.Version, err))
 		} else if err != nil {
 			return exit.Badf("%s: %w", input.Printable(e.names[i]), err)
 		}
@@ -93,14 +92,25 @@ func (e *experiment) restoreRuns() error {
 	return nil
 }
 
+// runOf returns the run that repeats a result. Only its own release repeats the search that chose its load.
+func runOf(stored *reports.Result) (spec.Run, error) {
+	if isOfOtherRelease(stored) {
+		return spec.StoredRun(stored.Spec, stored.Version)
+	}
+	return store.RequestedRun(stored)
+}
+
 // readSweep reads a directory that simulate run --out has completed.
 func (e *experiment) readSweep() (err error) {
 	if e.files, err = readChecksummed(e.dir, store.SumsFile, store.SpecFile, store.DataFile, store.ReportFile); err != nil {
 		return err
 	}
+	if isOther, err := e.readSweepOfOtherRelease(); isOther || err != nil {
+		return err
+	}
 	names, err := e.locateRuns()
 	if err != nil {
-		return explainUnplanned(e.dir, e.files, err)
+		return err
 	}
 	err = e.readRuns(names)
 	e.original = store.NameRows(e.spec, e.original)
@@ -122,8 +132,7 @@ func (e *experiment) locateRuns() (names []string, err error) {
 	}
 	missing := slices.Index(names, "")
 	for i, name := range unexpected {
-		// Another version may have named a run's file differently, and such a file is matched by its contents. If
-		// a run has no file, this file may be the missing one, so report it if it is unreadable.
+		// If a run has no file, this file may be the missing one, so report it if it is unreadable.
 		if missing >= 0 {
 			if _, _, err := store.ReadRun(filepath.Join(e.dir, name)); err != nil {
 				return nil, unreadableRun(name, err)

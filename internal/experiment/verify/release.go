@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -37,7 +36,7 @@ func (e *otherReleaseError) text(path string) string {
 	var t layout.Text
 	t.Wrap(styler.Wait("NOT VERIFIED")+"  ", input.Printable(path)+" "+e.Error())
 	if e.isSweep {
-		t.Wrap("  intact   ", "all files match their checksums, and data.csv matches the runs")
+		t.Wrap("  intact   ", "all files match their checksums")
 	} else if e.build != "" {
 		t.Wrap("  intact   ", "all run files match their checksums")
 	}
@@ -58,47 +57,51 @@ func (e *otherReleaseError) text(path string) string {
 	return t.String()
 }
 
+func isOfOtherRelease(r *reports.Result) bool { return r.Version != sim.Version }
+
 // madeByOtherRelease reports whether all stored results come from one release, and it is not this one.
 func (e *experiment) madeByOtherRelease() bool {
-	return len(e.stored) > 0 && e.stored[0].Version != sim.Version &&
+	return len(e.stored) > 0 && isOfOtherRelease(e.stored[0]) &&
 		!slices.ContainsFunc(e.stored, func(r *reports.Result) bool { return r.Version != e.stored[0].Version })
 }
 
 // needsItsRelease returns the error for an experiment of another release that this one does not reproduce.
 // REQUIRES: the stored files were checked.
 func (e *experiment) needsItsRelease(format string, args ...any) error {
-	err := &otherReleaseError{release: e.stored[0].Version, isSweep: e.files != nil, isSearch: e.searches != nil, reason: fmt.Sprintf(format, args...)}
+	return e.needsReleaseOf(e.stored[0], fmt.Sprintf(format, args...))
+}
+
+// needsReleaseOf is like needsItsRelease for one result of the experiment.
+func (e *experiment) needsReleaseOf(stored *reports.Result, reason string) error {
+	err := &otherReleaseError{release: stored.Version, isSweep: e.files != nil, isSearch: e.searches != nil, reason: reason}
 	if len(e.builds) > 0 {
 		err.build = e.builds[0]
 	}
 	return err
 }
 
-// explainUnplanned explains why the spec of a directory does not give the runs that the directory has; cause is
-// the first symptom. Another release may have accepted settings that this one refuses, or expanded them
-// differently. That is the case if its runs are exactly those of data.csv, whose checksum matches. Otherwise
-// the function returns cause.
-func explainUnplanned(dir string, files map[string]string, cause error) error {
-	_, names, err := store.SplitRuns(dir, nil)
+// readSweepOfOtherRelease reads the runs of a sweep, if another release has stored all of them. This one may expand the
+// spec differently or refuse it, so each run is repeated from its own settings, and data.csv shows whether all are there.
+func (e *experiment) readSweepOfOtherRelease() (isOther bool, _ error) {
+	_, names, err := store.SplitRuns(e.dir, nil)
 	if err != nil || len(names) == 0 {
-		return cause
+		return false, err
 	}
-	if release := store.ReleaseOf(store.BuildOf(filepath.Join(dir, names[0]))); release != "" && !isKnownRelease(release) {
-		return newerReleaseError(dir, release)
+	switch release := store.ReleaseOf(store.BuildOf(filepath.Join(e.dir, names[0]))); {
+	case release == "" || release == store.ReleaseOf(sim.Version):
+		return false, nil
+	case !isKnownRelease(release):
+		return true, newerReleaseError(e.dir, release)
 	}
-	e := &experiment{dir: dir, files: files}
-	if e.readRuns(names) != nil || !e.madeByOtherRelease() || !e.dataHasExactlyTheRuns() {
-		return cause
+	other := *e
+	if err := other.readRuns(names); err != nil || !other.madeByOtherRelease() {
+		return false, err
 	}
-	for _, name := range names {
-		if refusal := store.Refusal(filepath.Join(dir, name)); refusal != nil {
-			return e.needsItsRelease("%s cannot be repeated by %s: %v", input.Printable(name), sim.Version, refusal)
-		}
+	*e = other
+	if err := e.checkRunsInData(); err != nil {
+		return true, err
 	}
-	if _, isMismatch := errors.AsType[mismatchError](cause); isMismatch {
-		return e.needsItsRelease("%s expands %s into other runs", sim.Version, store.SpecFile)
-	}
-	return e.needsItsRelease("%s refuses its settings: %v", sim.Version, cause)
+	return true, e.restoreRuns()
 }
 
 // isKnownRelease reports whether a version is that of this release or of an earlier one.

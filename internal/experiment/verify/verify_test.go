@@ -3,10 +3,8 @@ package verify
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
-	"interleave/internal/analysis/upgrade"
 	"interleave/reports"
 )
 
@@ -39,24 +37,5 @@ func TestRunsWithOtherValuesDifferAtTheFirstSuchWrite(t *testing.T) {
 	const want = "  first difference at event 2:\n    expected: value 10\n    actual:   value 13\n"
 	if err != nil || got != want {
 		t.Errorf("got %q, %v: want %q", got, err, want)
-	}
-}
-
-func TestRedefinitionsAreNotedInTheOrderOfReleases(t *testing.T) {
-	var notes []string
-	v := &Verifier{Output: Output{Note: func(text string) { notes = append(notes, text) }}}
-	v.noteRedefined([]upgrade.Redefinition{
-		{Release: "0.10", Measurements: "aborts"},
-		{Release: "1.0", Measurements: "costs"},
-		{Release: "0.9", Measurements: "outages"},
-		{Release: "0.10", Measurements: "aborts"},
-	})
-	want := []string{
-		"outages were not compared: version 0.9 redefined them",
-		"aborts were not compared: version 0.10 redefined them",
-		"costs were not compared: version 1.0 redefined them",
-	}
-	if !slices.Equal(notes, want) {
-		t.Errorf("got %q, want %q", notes, want)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/collect"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/clienthook"
 	"interleave/internal/realcluster/machine"
@@ -133,7 +132,7 @@ func (l *Loop) closeWindow() {
 	r.Measured = measured
 	r.WarmupNS = r.VirtualNS - r.WindowNS
 	r.Laws = []result.Law{} // They relate the components of latency, which a client cannot observe.
-	runset.MarkCensored(r)
+	r.MarkCensored()
 	if w, ok := l.workload.(txnproto.Standardized); ok {
 		r.SetStandard(w.Standard())
 	}

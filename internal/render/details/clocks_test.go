@@ -70,8 +70,8 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 // TestNotesOfAProtocolAreSaidOnce, however many of its runs have them.
 func TestNotesOfAProtocolAreSaidOnce(t *testing.T) {
 	a, b := fake.Collected(fake.Spec("2pl", "uniform", ""), 1, txnproto.Deadlock), fake.Collected(fake.Spec("2pl", "zipfian", "0.99"), 1, txnproto.Deadlock)
-	a.Notes = []string{"2pl has no use for it", "a crash did not happen"}
-	b.Notes = a.Notes
+	fake.SetNotes(a, "2pl has no use for it", "a crash did not happen")
+	fake.SetNotes(b, a.Notes...)
 	var out bytes.Buffer
 	if err := Write(&out, rank.ByThroughput, []*result.Result{a, b}, layout.ScreenWidth); err != nil {
 		t.Fatal(err)

@@ -22,7 +22,7 @@ func saturatedCPUs(r *result.Result) string {
 	var names []string
 	processors := []result.StationKind{result.StationCPU, result.StationOracle, result.StationStage}
 	for i := range r.Resources.Stations {
-		if s := &r.Resources.Stations[i]; runset.Saturated(s) && slices.Contains(processors, s.Device()) {
+		if s := &r.Resources.Stations[i]; runset.Saturated(s) && slices.Contains(processors, s.Kind) {
 			names = append(names, s.Name)
 		}
 	}
@@ -83,7 +83,7 @@ func (t runTables) oracles() string {
 	g := t.Table("utilization", "mean queue", "max queue", "requests", "requests per commit")
 	for _, r := range t.Results {
 		for _, s := range r.Resources.Stations {
-			if s.Device() != result.StationOracle {
+			if s.Kind != result.StationOracle {
 				continue
 			}
 			var asked uint64

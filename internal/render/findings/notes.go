@@ -71,7 +71,7 @@ func ofNotes(w *runtext.Writer, caveats caveat.List) (all List) {
 
 // notesOf returns the notes of one run in the writer's wording, including those that follow from its other fields.
 func notesOf(w *runtext.Writer, r *result.Result) []note.Note {
-	notes := r.TypedNotes()
+	notes := slices.Clone(r.NoteDetails)
 	for i, n := range notes {
 		notes[i].Text = w.Wording.Render(note.Message(n, *r.Messages()))
 	}

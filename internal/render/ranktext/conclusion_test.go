@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
 
@@ -26,7 +27,7 @@ func run(protocol string, ops int, throughput, p99 float64, changes ...func(*res
 }
 
 func TestConclusionAndOverall(t *testing.T) {
-	unstable := func(r *result.Result) { r.Unstable = true }
+	unstable := func(r *result.Result) { r.Evidence().Backlog.Grows = true }
 	failed := func(r *result.Result) { r.Verdict = result.VerdictIsolation }
 	unisolated := func(r *result.Result) { r.Isolation.Promised = "none" }
 	weak := func(r *result.Result) { r.Isolation.Promised = "snapshot-isolation" }
@@ -138,8 +139,8 @@ func TestConclusionAndOverall(t *testing.T) {
 
 func TestTooLittleDataIsNamed(t *testing.T) {
 	short := func(r *result.Result) {
-		r.MarkUnsteady("backlog")
-		r.Unstable, r.OldestNS = true, 1
+		fake.Unsteady(r)
+		r.Evidence().Backlog.Grows, r.OldestNS = true, 1
 	}
 	plateau := func(r *result.Result) { r.Peak = &result.Peak{Clients: 8, Shape: result.PeakPlateau} }
 	knee := func(r *result.Result) {

@@ -71,7 +71,7 @@ func whyCensored(lengthNS int64, k *result.Class) string {
 	}
 	t := k.Starvation.Threshold
 	text := "a run of " + units.Time(lengthNS) + " is too short"
-	if needed := runset.ThresholdsPerRun * t.AfterNS; lengthNS < needed {
+	if needed := metric.ThresholdsPerRun * t.AfterNS; lengthNS < needed {
 		return text + "; a threshold of " + units.Time(t.AfterNS) + " needs " + units.Time(needed)
 	}
 	return text + " to show whether its unfinished requests are passed over"

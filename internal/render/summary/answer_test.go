@@ -58,7 +58,7 @@ func TestAnswerHasEachProtocolsBestValue(t *testing.T) {
 
 func TestAnswerShowsWhoLeadsWhere(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"ops":%d`, 900, 800, 300, 100), curve("to", `"ops":%d`, 900, 700, 600, 400))
-	runs[3].Unstable = true
+	runs[3].Evidence().Backlog.Grows = true
 	wantAnswer(t, runs, "(`2PL`) has the highest throughput for ops 4, and timestamp ordering (`TO`) for ops 8 to 16.",
 		"2PL | 900 ±9 | 800 ±8 [best] | 300 ±3 | ~100 unstable [warning]", "lowest p99 latency | tie 10.0 ms", "Unstable:")
 }
@@ -125,7 +125,7 @@ func TestSentenceSaysWhereItsLeaderLoses(t *testing.T) {
 	const ops = `"ops":%d`
 	runs := slices.Concat(curve("2pl", ops, 900, 100), curve("to", ops, 900, 100), curve("calvin", ops, 400, 400))
 	wantAnswer(t, runs, "Calvin has the highest throughput for ops 4, by 4.0×; others share the lead for ops 2.")
-	runs[1].Unstable, runs[3].Unstable = true, true
+	runs[1].Evidence().Backlog.Grows, runs[3].Evidence().Backlog.Grows = true, true
 	wantAnswer(t, runs[:4], "tie in throughput for ops 2; each fails to sustain the load for ops 4.")
 }
 

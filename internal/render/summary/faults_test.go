@@ -29,7 +29,8 @@ func summaryOf(t *testing.T, results ...*result.Result) string {
 
 func TestFaultSummaryGolden(t *testing.T) {
 	degraded := fake.WithFaultPlan("occ", fake.CutLeader, 1, 500)
-	degraded.Availability.RecoveryNS = nil
+	degraded.Availability.Verdict, degraded.Availability.RecoveryNS = result.StillDegraded, nil
+	degraded.Availability.Reason = result.DisplacedLeaders
 	degraded.Availability.LastingLoss = &result.LastingLoss{Before: 2000, After: 1000, Cause: "leaders did not move back: n2 leads 2 shards instead of 1"}
 	degraded.Checks[2] = result.Check{Name: "progress", Status: result.CheckSkipped, Detail: "deadlock detection is off"}
 	compared := summaryOf(t, fake.WithFaultPlan("2pl", "none", 1, 1000), fake.WithFaultPlan("occ", "none", 1, 2000), fake.WithFaultPlan("2pl", fake.CutLeader, 1, 800), degraded)
@@ -42,6 +43,7 @@ func TestFaultSummaryGolden(t *testing.T) {
 	long := strings.Repeat(fake.CutLeader+",", 4) + fake.CutLeader
 	harmless, early := fake.WithFaultPlan("2pl", fake.CutLeader, 1, 1000), fake.WithFaultPlan("occ", fake.CutLeader, 1, 900)
 	harmless.Availability = &result.Availability{Faults: harmless.Availability.Faults, MinOutageNS: 1e7, RecoveryNS: new(int64), DegradedNS: new(int64), Baseline: 1000, ElectionTimeoutNS: 1e9}
+	harmless.Availability.Verdict, early.Availability.Verdict = result.Recovered, result.NoBaseline
 	early.Availability.Baseline, early.Availability.RecoveryNS, early.Availability.DegradedNS = 0, nil, nil
 	golden.Check(t, "faults.txt", strings.Join([]string{compared, plans, summaryOf(t, harmless, early), summaryOf(t, fake.WithFaultPlan("2pl", long, 1, 800))}, "----\n"))
 }
@@ -73,7 +75,7 @@ func TestCollapsesAreCountedOverSeeds(t *testing.T) {
 			r := fake.WithFaultPlan(protocol, fake.CutLeader, seed, 800)
 			r.Availability.Backlog = &result.Backlog{Verdict: result.Recovered}
 			if protocol == "2pl" && seed > 1 {
-				r.Availability.RecoveryNS = nil
+				r.Availability.Verdict, r.Availability.RecoveryNS = result.Collapsed, nil
 				r.Availability.Backlog = &result.Backlog{Verdict: result.Collapsed, ArrivalRate: 400, Throughput: 160, Blocking: 0.9}
 			}
 			runs = append(runs, r)

@@ -61,7 +61,7 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	if slices.ContainsFunc(all, func(c rank.Fix) bool { return steady.Of(c.Result).NotSteady() }) {
 		notes.Wrap(prose.UnsteadyMark+": ", "not in steady state.")
 	}
-	if server, found := note.Find(all[0].Result.TypedNotes(), note.ModelledServer); found {
+	if server, found := note.Find(all[0].Result.NoteDetails, note.ModelledServer); found {
 		notes.Lines("", server.Text)
 	}
 	for _, caveat := range fixCaveats(ranked, all[0]) {
@@ -80,7 +80,7 @@ func fixCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
 	var distinct []result.Note
 	fixes := map[string][]string{}
 	for _, c := range all {
-		for _, n := range c.Result.TypedNotes() {
+		for _, n := range c.Result.NoteDetails {
 			if n.Category != note.Caveat {
 				continue
 			}
@@ -116,7 +116,7 @@ func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Tab
 		}
 		cells := []string{c.Name, correct, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), units.Share(r.AbortRatio), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS))}
 		if failures {
-			failed, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
+			failed, _ := note.Find(r.NoteDetails, note.ScriptFailures)
 			cells = append(cells, strconv.FormatUint(failed.Args.Count, 10))
 		}
 		t.Add(cells...)
@@ -126,7 +126,7 @@ func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Tab
 
 func firstScriptError(all []rank.Fix) string {
 	for _, c := range all {
-		if failed, found := note.Find(c.Result.TypedNotes(), note.ScriptFailures); found {
+		if failed, found := note.Find(c.Result.NoteDetails, note.ScriptFailures); found {
 			return failed.Args.Detail
 		}
 	}

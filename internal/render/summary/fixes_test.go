@@ -6,11 +6,14 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
 
 func TestFixesConclusion(t *testing.T) {
 	const green, red = "\x1b[32m", "\x1b[31m"
+	var unstable result.Result
+	unstable.Evidence().Backlog.Grows = true
 	for _, c := range []struct {
 		name                        string
 		baselineCorrect, fixCorrect bool
@@ -22,7 +25,7 @@ func TestFixesConclusion(t *testing.T) {
 		{"not needed", true, true, result.Result{Throughput: 50}, "", "No fix needed", green + "needed"},
 		{"incorrect", false, false, result.Result{Throughput: 200}, "", "No fix gives a correct result", red + "no"},
 		{"timed out", false, false, result.Result{Verdict: result.VerdictVirtualTimeBound}, "", "timed out", red + "stable"},
-		{"unstable", false, true, result.Result{Unstable: true}, "", "No fix is both correct and stable", red + "stable"},
+		{"unstable", false, true, unstable, "", "No fix is both correct and stable", red + "stable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			all := []rank.Fix{{Name: "baseline", Right: c.baselineCorrect, Result: &result.Result{Throughput: 100, AbortRatio: 0.5}}, {Name: "locks", Right: c.fixCorrect, Result: &c.fix}}
@@ -43,7 +46,8 @@ func TestFixesConclusion(t *testing.T) {
 
 func TestFixesShowCaveats(t *testing.T) {
 	const caveat = "caveat: the clock is fixed"
-	all := []rank.Fix{{Name: "baseline", Right: true, Result: &result.Result{Notes: []string{caveat}}}}
+	all := []rank.Fix{{Name: "baseline", Right: true, Result: &result.Result{}}}
+	fake.SetNotes(all[0].Result, caveat)
 	if text, _ := fixesText(all); !strings.Contains(text, caveat) {
 		t.Errorf("no caveat in:\n%s", text)
 	}

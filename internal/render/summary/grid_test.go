@@ -120,7 +120,7 @@ func TestAnswerHasTheTradeOffAndItsReason(t *testing.T) {
 func TestSweepHasOneLineForEachRemedy(t *testing.T) {
 	runs := fake.Map("ttt", "ttt", "ttt")
 	longer := note.Args{Changes: note.Changes{}.Set("extend", "both")}
-	runs[0].MarkUnsteady("transient")
+	fake.Unsteady(runs[0])
 	runs[0].AddNotes(note.Unsteady.With(longer))
 	runs[3].AddNotes(note.WindowTooShort.With(longer))
 	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2PL`); short window (`TO`); use --extend both." {
@@ -157,7 +157,7 @@ func TestBestValuesAgreeWithTheMap(t *testing.T) {
 // 2pl has the lower latency, but does not sustain the load.
 func TestWinnerWithoutARankedRivalHasNoMarginAndNoTradeOff(t *testing.T) {
 	runs := fake.Map("t=", "==")
-	runs[0].Unstable = true
+	runs[0].Evidence().Backlog.Grows = true
 	runs[1].Breakdown[0], runs[1].Breakdown[wire.PartBackoff] = 25, 75
 	if got := Answer(viewOf(runs), nil).TradeOff; strings.Contains(got, "lowest") {
 		t.Error(got)

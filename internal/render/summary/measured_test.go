@@ -41,7 +41,7 @@ func TestMeasurementStandsAboveItsPrediction(t *testing.T) {
 func TestVerdictsStandSideBySide(t *testing.T) {
 	pair := fake.Measured("2pl", `"rate":100,"fault":"surge=3:clients@1s+1s"`, 100, 40)
 	for i, verdict := range []result.Recovery{result.Recovered, result.Collapsed} {
-		pair[i].SetAvailability(&result.Availability{SurgesOnly: true, Faults: []result.Fault{{}}, Baseline: 100, Backlog: &result.Backlog{Verdict: verdict}})
+		pair[i].SetAvailability(&result.Availability{SurgesOnly: true, Faults: []result.Fault{{}}, Baseline: 100, Verdict: verdict, Backlog: &result.Backlog{Verdict: verdict}})
 	}
 	pair[0].Availability.RecoveryNS = new(int64(3e9))
 	var b strings.Builder

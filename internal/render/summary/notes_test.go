@@ -39,8 +39,8 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 		var results []*result.Result
 		for i := range 6 {
 			r := fake.Run("a", 100, 1, "protocol", []string{"2pl", "to", "si"}[i/2], "seed", 1+i%2)
-			if r.Notes = []string{"another note"}; slices.Contains(c.of, i) {
-				r.Notes = append(r.Notes, c.note)
+			if fake.SetNotes(r, "another note"); slices.Contains(c.of, i) {
+				fake.SetNotes(r, "another note", c.note)
 			}
 			results = append(results, r)
 		}
@@ -62,8 +62,9 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 func TestFailedRunKeepsTheOtherRunsNotes(t *testing.T) {
 	const cpu, caveat = "bottleneck: CPUs", "caveat: triggers are ignored"
 	plain, favoured, failed := fake.Run("a", 100, 1), fake.Run("b", 100, 1, "protocol", "rc"), fake.Run("c", 100, 1, "protocol", "sqlite")
-	favoured.Notes = []string{storedFreeTimestamps, cpu, caveat}
-	failed.Verdict, failed.Committed, failed.Notes = result.VerdictLivelocked, 0, []string{cpu, caveat}
+	fake.SetNotes(favoured, storedFreeTimestamps, cpu, caveat)
+	failed.Verdict, failed.Committed = result.VerdictLivelocked, 0
+	fake.SetNotes(failed, cpu, caveat)
 	for bias, results := range [][]*result.Result{{favoured, failed}, {plain, favoured, failed}} {
 		var b strings.Builder
 		if err := Write(&b, rank.ByThroughput, results, 120); err != nil {
@@ -80,7 +81,7 @@ func TestFailedRunKeepsTheOtherRunsNotes(t *testing.T) {
 // TestMeasuredRunIsNoRival: it is not evidence of a bias, and does not pass the checks that it lacks.
 func TestMeasuredRunIsNoRival(t *testing.T) {
 	predicted, measured := fake.Run("a", 100, 1), fake.Run("b", 90, 1)
-	predicted.Notes = []string{storedFreeTimestamps, storedImmediateWrites}
+	fake.SetNotes(predicted, storedFreeTimestamps, storedImmediateWrites)
 	predicted.Checks = []result.Check{{Name: "reads", Status: result.CheckPassed}, {Name: "replicas", Status: result.CheckPassed}}
 	measured.Measured, measured.Checks = &result.Measurement{System: "PostgreSQL 15"}, predicted.Checks[:1]
 	var b strings.Builder
@@ -111,7 +112,8 @@ func TestOverriddenSettingsAreNamed(t *testing.T) {
 
 func TestCoordinatorLogIsABiasOnlyBesideTwoPhaseCommit(t *testing.T) {
 	favoured, system := fake.Executed("a", 100, result.Execution{Commit: "coordinator-log"}), fake.Executed("s", 100, result.Execution{})
-	favoured.Notes, system.FixedSettings = []string{storedCoordinatorLog}, map[string]string{"commit": "default"}
+	fake.SetNotes(favoured, storedCoordinatorLog)
+	system.FixedSettings = map[string]string{"commit": "default"}
 	for rival, want := range map[*result.Result]bool{
 		fake.Executed("b", 100, result.Execution{Commit: "two-phase"}): true, fake.Executed("b", 100, result.Execution{Commit: result.NoCommitProtocol}): false, system: false,
 	} {
@@ -148,7 +150,7 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 	notes := func(note string, of ...int) func([]*result.Result) {
 		return func(results []*result.Result) {
 			for _, i := range of {
-				results[i].Notes = []string{note}
+				fake.SetNotes(results[i], note)
 			}
 		}
 	}

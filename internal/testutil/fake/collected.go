@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/collect"
+	"interleave/internal/analysis/outcome"
 	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -18,7 +19,7 @@ func SkewSweep(thetas ...string) (all []*result.Result) {
 	for i, theta := range thetas {
 		for j, protocol := range []string{"to", "2pl", "si"} {
 			r := Collected(Spec(protocol, "zipfian", theta), 12, txnproto.Deadlock)
-			r.Throughput, r.Unsteady = 3000/float64(1+i*(j+1)), ""
+			r.Throughput, *r.Evidence() = 3000/float64(1+i*(j+1)), outcome.Evidence{}
 			r.Confidence.Throughput = result.Interval{Mean: r.Throughput, Half: 20}
 			r.Breakdown = result.Breakdown{wire.PartNetwork: 20 * time.Millisecond}
 			r.Breakdown[[]wire.Part{wire.PartBackoff, wire.PartLostAttempts, wire.PartLockWait}[j]] = 80 * time.Millisecond

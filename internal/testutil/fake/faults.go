@@ -27,12 +27,22 @@ func WithFaultPlan(protocol, plan string, seed int, throughput float64) *result.
 		Faults:        []result.Fault{{Name: "partition:leader0", Targets: "n1", FromNS: 1e9, ToNS: 4e9}},
 		UnavailableNS: 15e8, Outages: []result.Outage{{FromNS: 1e9, ToNS: 25e8}}, RecoveryNS: new(int64(16e8)), DegradedNS: new(int64(1e8)), Baseline: 1000,
 		Failovers: []result.Failover{{Shard: "s1", From: "n1", To: "n2", ElectedNS: 24e8, DurationNS: 14e8}}, ElectionTimeoutNS: 1e9,
+		Verdict: result.Recovered,
 	})
 	return r
 }
 
-// AddFault gives r a fault after one second, with the effect a.
+// AddFault gives r a fault after one second, with the effect a. The verdict on recovery may be left to its other fields.
 func AddFault(r *result.Result, a result.Availability) {
 	a.Faults, a.MinOutageNS, a.Baseline = []result.Fault{{FromNS: 1000 * 1e6}}, 50*1e6, 100
+	switch {
+	case a.Backlog != nil:
+		a.Verdict = a.Backlog.Verdict
+	case a.Verdict != "":
+	case a.RecoveryNS != nil:
+		a.Verdict = result.Recovered
+	default:
+		a.Verdict = result.StillDegraded
+	}
 	r.SetAvailability(&a)
 }

@@ -220,7 +220,7 @@ func (s *suite) judge(r *reports.Result) error {
 			s.warning = c.Detail + "\n" + shell.Requote(r.Command)
 		}
 	}
-	if leak, found := note.Find(r.TypedNotes(), note.LeakedRecord); found {
+	if leak, found := note.Find(r.NoteDetails, note.LeakedRecord); found {
 		return errors.New(leak.Text)
 	}
 	if r.Committed == 0 {
