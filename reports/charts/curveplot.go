@@ -101,7 +101,7 @@ func (p *curvePlot) draw() (*draw.Canvas, float64) {
 	}
 	for _, c := range curves { // No line may cover a marker.
 		for _, at := range c.points {
-			if at.plottable() && (c.peak == nil || at != *c.peak) {
+			if at.plottable() && !c.isPeak(&at) {
 				p.drawPoint(&c, &at)
 			}
 		}

@@ -166,6 +166,10 @@ func (p *loadPoint) unsteady() bool {
 	return p.variant != nil && p.variant.Unsteady && p.excluded == ""
 }
 
+func (c *loadCurve) isPeak(at *loadPoint) bool {
+	return c.peak != nil && at.variant == c.peak.variant && at.load == c.peak.load
+}
+
 // peaks returns the variant of each peak.
 func (p *loadPanel) peaks() (all []*reports.Entry) {
 	for _, c := range p.curves {
@@ -270,7 +274,7 @@ func (s *Set) loadTable(p *loadPanel) Table {
 			if row.Runs = []*reports.Result{}; at.variant != nil {
 				row.Runs, source = at.variant.Runs, "runs"
 			}
-			if c.peak != nil && at == *c.peak {
+			if c.isPeak(&at) {
 				peak = map[bool]string{false: "peak", true: "rising"}[c.rising]
 			}
 			row.Cells = append(row.Cells, plain(source), plain(peak), plain(string(at.excluded)), plain(ftoa(at.load)))

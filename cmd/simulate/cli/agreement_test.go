@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/caveat"
-	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/fuzzer"
 	"interleave/internal/render/caveattext"
@@ -85,7 +84,7 @@ func (o *outputs) contradictions() (all []string) {
 		}
 		words := cmp.Or(caveattext.Mark(caveat.Kind(f.Kind)), fmt.Sprintf("%.30s", strings.TrimPrefix(plainWords(f.Text), "note: ")))
 		for name, text := range o.texts {
-			sharesLine := f.Remedy != note.Changes{} && strings.Contains(text, strings.ReplaceAll(f.Kind, "-", " "))
+			sharesLine := f.Remedy != nil && strings.Contains(text, strings.ReplaceAll(f.Kind, "-", " "))
 			statesEach := name == "captions" && f.Kind == "baseline-notes"
 			if !strings.Contains(text, words) && !sharesLine && !statesEach {
 				all = append(all, fmt.Sprintf("only JSON, and not the %s, has %q", name, f.Text))
@@ -137,7 +136,7 @@ func (o *outputs) refusedSuggestions(others ...string) (all []string) {
 		// The remedy of a finding must at least suit the row that it names first.
 		at := slices.IndexFunc(o.file.Runs, func(r *reports.Result) bool { return f.Scope == nil || r.Protocol() == f.Scope[0] })
 		remedied := shell.ParseCommand(o.file.Runs[max(at, 0)].Command)
-		for _, change := range f.Remedy.List() {
+		for _, change := range f.Remedy {
 			remedied = remedied.Without(change.Setting)
 		}
 		flags, _, _ := strings.Cut(f.Remedy.String(), " without ")

@@ -8,6 +8,7 @@ package caveat
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"interleave/internal/base/note"
@@ -166,4 +167,9 @@ func (c Caveat) weight() float64 {
 	default:
 		return c.Value
 	}
+}
+
+// Contains reports whether the list has a caveat that equals c in all fields.
+func (l List) Contains(c Caveat) bool {
+	return slices.ContainsFunc(l, func(o Caveat) bool { return reflect.DeepEqual(o, c) })
 }

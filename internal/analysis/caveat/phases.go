@@ -48,7 +48,7 @@ func (s Side) phaseChange() List {
 
 // conflictsWithPhases reports whether a run with phases would refuse some advice.
 func conflictsWithPhases(advice note.Changes) bool {
-	return slices.ContainsFunc(advice.List(), func(c note.Change) bool {
+	return slices.ContainsFunc(advice, func(c note.Change) bool {
 		return slices.Contains([]string{"duration", "requests", "precision", "extend", "dedicated-clients"}, c.Setting) && c.Value != ""
 	})
 }

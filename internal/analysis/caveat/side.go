@@ -30,7 +30,7 @@ func Of(s Side) List {
 	for i := range all {
 		all[i].Side = s.Name
 		if s.Runs[0].Phases != nil && conflictsWithPhases(all[i].Advice) {
-			all[i].Advice = note.Changes{}
+			all[i].Advice = nil
 		}
 	}
 	return all
@@ -210,7 +210,7 @@ func ForMeasurement(caveats List, predicted []*result.Result) List {
 		longer = longer.Omit("requests")
 	}
 	for i, c := range caveats {
-		if slices.ContainsFunc(c.Advice.List(), func(change note.Change) bool { return change.Setting == "extend" }) {
+		if slices.ContainsFunc(c.Advice, func(change note.Change) bool { return change.Setting == "extend" }) {
 			caveats[i].Advice = longer
 		}
 	}

@@ -70,8 +70,8 @@ func (a advisor) orAutomatic(lengths note.Changes) (c note.Changes) {
 		return a.withoutPrecision(c.Set("extend", "both").Omit("duration"))
 	case !p.ExtendsWarmup || !p.ExtendsRequests:
 		return a.withoutPrecision(c.Set("extend", "both"))
-	case lengths == c:
-		return c
+	case lengths == nil:
+		return nil
 	default:
 		return lengths.Set("extend", "both")
 	}
@@ -102,7 +102,7 @@ func (a advisor) lengthsFor(minWarmup time.Duration) note.Changes {
 }
 
 func (a advisor) withoutPrecision(c note.Changes) note.Changes {
-	if a.plan.Precision > 0 && c != (note.Changes{}) {
+	if a.plan.Precision > 0 && c != nil {
 		return c.Omit("precision")
 	}
 	return c

@@ -58,7 +58,7 @@ func (f *Finished) Assess(r *result.Result) {
 		r.CombinePhaseIntervals()
 	case f.Plan.latencyDrifts(&f.Snapshot) && !e.Backlog.Grows && longerHelps:
 		e.Drifts = true
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason(), Changes: a.orAutomatic(note.Changes{})}))
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason(), Changes: a.orAutomatic(nil)}))
 	case e.Steadiness() != 0:
 		f.noteUnsteady(r, a)
 		f.noteBeforeStart(r, a)
@@ -98,17 +98,17 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 		args.Detail = note.Ageing(r.OldestNS)
 		args.Changes = a.steady(0)
 	case r.Outcome().Has(outcome.TooShort) && len(r.NeverCommitted()) == 0:
-		args.Changes = a.orAutomatic(note.Changes{})
+		args.Changes = a.orAutomatic(nil)
 	case r.Outcome().Has(outcome.GrowingBacklog), len(r.NeverCommitted()) > 0, open && r.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case f.Snapshot.Window.Transient.Length > 0: // it is in the first half of the window, so this warm-up covers it
 		args.Changes = a.steady(a.warmup + a.window)
 	case open:
-		args.Changes = a.orAutomatic(note.Changes{})
+		args.Changes = a.orAutomatic(nil)
 	default:
 		args.Changes = a.steady(0)
 	}
 	if r.ChangesOverTime() { // The phases decide its length.
-		args.Changes = note.Changes{}
+		args.Changes = nil
 	}
 	r.AddNotes(note.Unsteady.With(args))
 }

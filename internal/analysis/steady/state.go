@@ -96,11 +96,11 @@ var NoteKinds = []note.Kind{note.Unsteady, note.WarmupTooShort, note.WindowTooSh
 
 func remedyOf(runs []*result.Result) note.Changes {
 	for _, r := range runs {
-		if n, found := r.NoteOf(NoteKinds...); found && n.Args.Changes != (note.Changes{}) {
+		if n, found := r.NoteOf(NoteKinds...); found && n.Args.Changes != nil {
 			return n.Args.Changes
 		}
 	}
-	return note.Changes{}
+	return nil
 }
 
 // ended returns the number of requests that ended in the window, with any outcome.

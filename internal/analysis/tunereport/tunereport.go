@@ -244,7 +244,7 @@ func (r *Report) LeadIn(scenario string) Lead {
 // AddCaveats adds those caveats of a scenario that the report does not have yet.
 func (r *Report) AddCaveats(scenario string, caveats caveat.List) {
 	for _, c := range caveats.In(scenario) {
-		if !slices.Contains(r.Caveats, c) {
+		if !r.Caveats.Contains(c) {
 			r.Caveats = append(r.Caveats, c)
 		}
 	}

@@ -1,7 +1,6 @@
 package note
 
 import (
-	"encoding/json"
 	"slices"
 
 	"interleave/internal/base/message"
@@ -13,28 +12,21 @@ type Change struct {
 	Value   string `json:"value,omitempty"` // its new value, as on the command line; none if the flag should be omitted
 }
 
-// Changes is one piece of advice: settings to change together. It is an array whose unused elements are zero,
-// because programs compare notes with ==.
-type Changes [5]Change
+// Changes is one piece of advice: settings to change together. It is nil if there is no advice.
+type Changes []Change
 
-// Set returns c with the advice to give a setting a value. It panics if c is full.
+// Set returns a copy of c with the advice to give a setting a value.
 func (c Changes) Set(setting, value string) Changes {
-	c[len(c.List())] = Change{setting, value}
-	return c
+	return append(slices.Clip(c), Change{setting, value})
 }
 
 // Omit returns c with the advice to omit a setting.
 func (c Changes) Omit(setting string) Changes { return c.Set(setting, "") }
 
-// List returns the changes in the order in which they were added.
-func (c Changes) List() []Change {
-	return slices.DeleteFunc(c[:], func(x Change) bool { return x.Setting == "" })
-}
-
 // Message lists the changes, as in "--retry immediate without --backoff and --max-attempts".
 func (c Changes) Message() message.Message {
 	var set, omitted []message.Message
-	for _, x := range c.List() {
+	for _, x := range c {
 		switch x.Value {
 		case "":
 			omitted = append(omitted, message.Setting(x.Setting))
@@ -54,7 +46,7 @@ func (c Changes) String() string { return c.Message().String() }
 // web UI, it is a step for each setting, as in "set “Retry policy” to immediate and clear “First backoff”".
 func (c Changes) Advise(verb string) message.Message {
 	var steps []message.Message
-	for _, x := range c.List() {
+	for _, x := range c {
 		if x.Value == "" {
 			steps = append(steps, message.Sprintf("clear %v", message.Setting(x.Setting)))
 		} else {
@@ -63,6 +55,3 @@ func (c Changes) Advise(verb string) message.Message {
 	}
 	return message.Either(message.Sprintf("%s %v", verb, c.Message()), message.Join(steps, " and "))
 }
-
-// MarshalJSON leaves out the unused elements.
-func (c Changes) MarshalJSON() ([]byte, error) { return json.Marshal(c.List()) }

@@ -309,7 +309,7 @@ func (a Args) scope(before, after string) message.Message {
 
 // advice returns the changes that a note advises as an instruction, or nil if there are none.
 func (a Args) advice() message.Message {
-	if a.Changes == (Changes{}) {
+	if a.Changes == nil {
 		return optional("use ", message.Text(a.Advice), "")
 	}
 	return a.Changes.Advise("use")

@@ -3,6 +3,8 @@ package note
 import (
 	"encoding/json"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // The texts are those in results that release 0.4.0 stored.
@@ -19,7 +21,7 @@ func TestDecode(t *testing.T) {
 		{Other, ProtocolRemark, Args{Detail: "etcd always runs with --shards 1"}, "etcd always runs with --shards 1"},
 		{Other, Remark, Args{Detail: "no script execution failed: good"}, "no script execution failed: good"},
 	} {
-		if got := Decode(want.Text, "etcd"); got != want {
+		if got := Decode(want.Text, "etcd"); !cmp.Equal(got, want) {
 			t.Errorf("got %+v, want %+v", got, want)
 		}
 	}
@@ -29,7 +31,7 @@ func TestMatchPrefersTypedNotes(t *testing.T) {
 	reworded := Note{Kind: ScriptFailures, Category: Remark, Args: Args{Count: 3}, Text: "three scripts went wrong"}
 	removed := CPUSaturated.Note()
 	got := Match([]string{"caveat: added by a program", reworded.Text}, []Note{removed, reworded}, "2pl")
-	if len(got) != 2 || got[0].Category != Caveat || got[1] != reworded {
+	if len(got) != 2 || got[0].Category != Caveat || !cmp.Equal(got[1], reworded) {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -43,7 +45,7 @@ func TestChangesAreStoredWithTheirText(t *testing.T) {
 		t.Errorf("got %s, %v; want %s", stored, err, want)
 	}
 	var read Args
-	if err := json.Unmarshal(stored, &read); err != nil || read != n.Args {
+	if err := json.Unmarshal(stored, &read); err != nil || !cmp.Equal(read, n.Args) {
 		t.Errorf("read %+v, %v; want %+v", read, err, n.Args)
 	}
 }
@@ -53,7 +55,7 @@ func TestStoredAdviceIsKept(t *testing.T) {
 	const stored = `{"kind":"window-too-short","category":"remark","args":{"duration_ns":6355139533,"advice":"--requests 13400 or more"},
 		"text":"the measurement window of 6.36s is too short for reliable confidence intervals: use --requests 13400 or more"}`
 	var n Note
-	if err := json.Unmarshal([]byte(stored), &n); err != nil || n != n.Kind.With(n.Args) {
+	if err := json.Unmarshal([]byte(stored), &n); err != nil || !cmp.Equal(n, n.Kind.With(n.Args)) {
 		t.Errorf("read %+v, %v; want the same note as %+v", n, err, n.Kind.With(n.Args))
 	}
 }

@@ -72,7 +72,7 @@ func (q *question) caveatsUnder(t *trial) (all caveat.List) {
 // distinct removes the repetitions that arise because a row is part of several pairs.
 func distinct(all caveat.List) (kept caveat.List) {
 	for _, c := range all {
-		if !slices.Contains(kept, c) {
+		if !kept.Contains(c) {
 			kept = append(kept, c)
 		}
 	}

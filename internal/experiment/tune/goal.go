@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
@@ -174,5 +173,5 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 
 // needsLongerRuns reports whether runs are too short for their values or their stability to be trusted.
 func needsLongerRuns(state steady.State) bool {
-	return state.Has(outcome.TooShort) || state.Remedy != note.Changes{}
+	return state.Has(outcome.TooShort) || state.Remedy != nil
 }

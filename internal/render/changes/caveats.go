@@ -44,7 +44,7 @@ func (v View) WithUnchanged(runs []*result.Result, caveats caveat.List) findings
 func (v View) writer() findings.Writer {
 	return findings.Writer{Wording: v.Wording, Advise: func(remedy note.Changes) (text string) {
 		var advice, omitted []string
-		for _, change := range remedy.List() {
+		for _, change := range remedy {
 			if change.Value == "" {
 				omitted = append(omitted, change.Setting)
 			} else {

@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"reflect"
 	"slices"
 
 	"interleave/internal/analysis/caveat"
@@ -64,7 +65,9 @@ func (w Writer) Of(c *rank.Comparison, more ...caveat.Caveat) List {
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
 	all, own := w.ofRanked(rank.Arrange(c.By, planned), more), 0
 	for _, f := range w.ofRanked(c, nil) {
-		if slices.ContainsFunc(all, func(o Finding) bool { return o.Kind == f.Kind && (o.Note.Args == f.Note.Args || o.Text == f.Text) }) {
+		if slices.ContainsFunc(all, func(o Finding) bool {
+			return o.Kind == f.Kind && (reflect.DeepEqual(o.Note.Args, f.Note.Args) || o.Text == f.Text)
+		}) {
 			continue
 		}
 		if f.Severity == note.SeverityWarning {
@@ -144,7 +147,7 @@ func (w Writer) OfCaveats(caveats caveat.List, notes ...note.Note) (all List) {
 	for _, same := range caveattext.Stated(caveats, notes...) {
 		c, advice := same[0], ""
 		switch {
-		case c.Advice == note.Changes{}:
+		case c.Advice == nil:
 		case w.Advise != nil:
 			advice = w.Advise(c.Advice)
 		default:

@@ -114,8 +114,8 @@ func (l List) omittedLike(f *Finding, lowest note.Severity) (n int) {
 func (l List) byRemedy() (joined List) {
 	also := map[int]List{}
 	for _, f := range l {
-		at := slices.IndexFunc(joined, func(o Finding) bool { return o.Remedy == f.Remedy && o.Severity == f.Severity })
-		if at < 0 || f.Remedy == (note.Changes{}) {
+		at := slices.IndexFunc(joined, func(o Finding) bool { return slices.Equal(o.Remedy, f.Remedy) && o.Severity == f.Severity })
+		if at < 0 || f.Remedy == nil {
 			joined = append(joined, f)
 			continue
 		}

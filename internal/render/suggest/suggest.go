@@ -55,8 +55,7 @@ func (c Context) Accepts(flag string) bool {
 
 // RerunWith returns Rerun with the changes, or "" if adding flags to it cannot make them.
 func (c Context) RerunWith(changes note.Changes) string {
-	list := changes.List()
-	if len(list) == 0 || slices.ContainsFunc(list, func(x note.Change) bool {
+	if len(changes) == 0 || slices.ContainsFunc(changes, func(x note.Change) bool {
 		return x.Value == "" || !slices.Contains(c.Overridden, names.Resolve(x.Setting))
 	}) {
 		return ""

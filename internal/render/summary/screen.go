@@ -165,7 +165,7 @@ func (s *screen) closingRemarks() string {
 	// If the summary may suggest a setting, the reader of stored results needs the command that takes it.
 	shown := s.found.From(note.SeverityWarning)
 	mayAdvise := func(f findings.Finding) bool {
-		return f.Remedy != note.Changes{} || f.Note.Category != note.Departure && caveattext.Mark(caveat.Kind(f.Kind)) == ""
+		return f.Remedy != nil || f.Note.Category != note.Departure && caveattext.Mark(caveat.Kind(f.Kind)) == ""
 	}
 	if !s.Passed() || !s.By.Default() || s.Faulted() || slices.ContainsFunc(shown, mayAdvise) {
 		text += s.RerunLine(shown.Remedies()...)

@@ -9,7 +9,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
@@ -96,7 +95,7 @@ func missedValue(t metric.Comparison, m regress.Miss, verdict gate.Verdict) stri
 
 // longerRun says how to get a run that can decide a threshold.
 func longerRun(r *result.Result) string {
-	if remedy := steady.Of(r).Remedy; remedy != (note.Changes{}) {
+	if remedy := steady.Of(r).Remedy; remedy != nil {
 		return remedy.Advise("use").String()
 	}
 	if r.Phases != nil {

@@ -14,7 +14,6 @@ import (
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/answer"
 	"interleave/internal/render/prose"
@@ -217,7 +216,7 @@ func remarks(r *tunereport.Report, b *tunereport.Best, wording message.Renderer)
 	add := func(format string, args ...any) { lines = append(lines, wording.Sprintf(format, args...)) }
 	repeat := message.Sprintf("repeat %v with a larger %v", message.Either(message.Text("simulate tune"), message.Text("the search")), message.Option("budget"))
 	lengthen := message.Sprintf("raise %v", message.Setting("requests"))
-	if b.Advice != (note.Changes{}) {
+	if b.Advice != nil {
 		lengthen = b.Advice.Advise(repeatWith)
 	}
 	switch {
