@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/clienthook"
@@ -99,7 +100,7 @@ type sqlWorkload interface {
 	Params(*txnproto.Protocol, txnproto.Params) txnproto.Params
 	SetClock(p *txnproto.Protocol, elapsed func() time.Duration)
 	Levels() []txnproto.Level
-	Server() string
+	Server() message.Message
 }
 
 // indexedWorkload is a workload that maintains an index of the committed rows.

@@ -146,7 +146,7 @@ func (c *finalChecks) list(progressSkipped skip) {
 	}
 	var always, unchecked, unsettled skip
 	if !c.spec.Check {
-		unchecked = skip{result.SkipDisabled, c.report.text(message.Sprintf("%v is off", message.Setting("check")))}
+		unchecked = skip{result.SkipDisabled, message.Sprintf("%v is off", message.Setting("check")).String()}
 	}
 	if !c.stateChecked {
 		unsettled = noFinalState

@@ -111,7 +111,7 @@ func (r *run) reportIsolation(h *history.Result) {
 	if n := r.spec.CheckWindow; n > 0 && iso.Exact {
 		note("the isolation check covered the whole history; %v only sets how much it retains", message.SettingValue("check-window", fmt.Sprint(n)))
 	}
-	iso.Note = r.text(message.Join(notes, "; "))
+	r.result.SetIsolationNote(message.Join(notes, "; "))
 	iso.Anomalies = append(iso.Anomalies, checklist.Anomalies(h)...)
 	if checklist.Inconsistent(h) {
 		// An inconsistent history has lost writes, or versions that nobody wrote. A stronger isolation level would

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/diagnosis"
-	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/sim/netsim"
@@ -253,11 +252,6 @@ func (r *run) noteWorkload() {
 			texts = append(texts, strings.TrimSpace(line))
 		}
 		notes = note.Match(texts, notes, r.spec.Protocol)
-	}
-	if w, ok := r.workload.(interface{ Messages() message.Catalog }); ok {
-		for _, m := range w.Messages() { // order: each message has its own key
-			r.result.Messages().Add(m)
-		}
 	}
 	if r.result.AddNotes(notes...); workloads.Drifts(r.workload, r.spec.Rate > 0) {
 		r.result.AddNotes(note.WorkloadDrifts.Note())

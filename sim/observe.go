@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"interleave/internal/analysis/diagnosis"
-	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
@@ -78,9 +77,8 @@ func (r *run) observeProtocol() diagnosis.Protocol {
 	}
 	_, o.BuiltInCommit = commit.Named(r.spec.Commit)
 	o.Epoch, _ = execmode.Epoch(p, r.params)
-	// A workload gives only text. If that is the same, keep the message, which has the references to settings.
-	if w, ok := r.workload.(sqlWorkload); ok && w.Server() != o.Server.String() {
-		o.Server = message.Text(w.Server())
+	if w, ok := r.workload.(sqlWorkload); ok {
+		o.Server = w.Server()
 	}
 	return o
 }

@@ -18,19 +18,16 @@ type reporter struct {
 // note adds a note to the result. A note does not fail the run.
 func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
-// text returns m as a string for a field of the result. It also stores m in the result, so that each user interface
-// can later render the message's references to settings in its own way.
-func (r *reporter) text(m message.Message) string { return r.result.Messages().Add(m) }
-
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
 
 // fail records a failure. It becomes the run's verdict if it is the first failure, or if it is more
 // serious than the current verdict.
 func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
-	why := r.text(message.Sprintf(format, args...))
-	r.failures[v] = cmp.Or(r.failures[v], why)
+	why := message.Sprintf(format, args...)
+	r.failures[v] = cmp.Or(r.failures[v], why.String())
 	if r.overrides(v) || r.verdict() == reports.VerdictOK {
-		r.result.Verdict, r.result.Why = v, why
+		r.result.Verdict = v
+		r.result.SetWhy(why)
 		if v.NoProgress() {
 			r.result.Evidence().Stalled = true
 		}

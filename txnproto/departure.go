@@ -17,7 +17,7 @@ type Departure struct {
 	// Favours is set instead if the departure can only make the model faster than the design.
 	Favours bool
 
-	messages message.Catalog // has the reference in Text, if WithSetting made one
+	message message.Message // Text with its reference, if WithSetting made one
 }
 
 // ConflictCost is the Cost of a departure that only adds or prolongs conflicts.
@@ -29,13 +29,13 @@ func AnyCost(*RunSummary) float64 { return 1 }
 // WithSetting returns d with the %v in its Text replaced by a reference to a setting, and to its value unless that is
 // "". The command line shows the reference as a flag, and the web UI by the label of the setting.
 func (d Departure) WithSetting(name, value string) Departure {
-	d.messages = nil
-	d.Text = d.messages.Add(message.Sprintf(d.Text, message.SettingValue(name, value)))
+	d.message = message.Sprintf(d.Text, message.SettingValue(name, value))
+	d.Text = d.message.String()
 	return d
 }
 
 // Message returns Text with its reference to a setting. It is part of the simulator's implementation.
-func (d Departure) Message() message.Message { return d.messages.Lookup(d.Text) }
+func (d Departure) Message() message.Message { return message.Restore(d.Text, d.message) }
 
 // RunSummary describes a finished run. Its counts cover the measurement window.
 type RunSummary struct {

@@ -16,10 +16,26 @@ func (r *Result) AddNotes(notes ...Note) {
 	r.Notes, r.NoteDetails = append(r.Notes, note.Texts(notes)...), append(r.NoteDetails, notes...)
 }
 
-// Messages returns the references to settings in Why, Isolation.Note and the details of the notes, which the web UI
-// needs to name those settings as its page does. JSON has only the text, so a result that was read has none.
-// It is part of the simulator's implementation.
-func (r *Result) Messages() *message.Catalog { return &r.messages }
+// Messages has the references to settings in the texts of a result, which the web UI needs to name those settings as its
+// page does. It is part of the simulator's implementation.
+type Messages struct {
+	Why           message.Message
+	IsolationNote message.Message
+}
+
+// Messages returns Why and Isolation.Note with their references. JSON has only the text, so a result that was read has
+// none. It is part of the simulator's implementation.
+func (r *Result) Messages() Messages {
+	return Messages{message.Restore(r.Why, r.messages.Why), message.Restore(r.Isolation.Note, r.messages.IsolationNote)}
+}
+
+// SetWhy sets Why, and keeps its references. It is part of the simulator's implementation.
+func (r *Result) SetWhy(m message.Message) { r.Why, r.messages.Why = m.String(), m }
+
+// SetIsolationNote is like SetWhy for Isolation.Note. It is part of the simulator's implementation.
+func (r *Result) SetIsolationNote(m message.Message) {
+	r.Isolation.Note, r.messages.IsolationNote = m.String(), m
+}
 
 // NoteOf returns the first note that has one of the kinds. It is part of the simulator's implementation.
 func (r *Result) NoteOf(kinds ...note.Kind) (n Note, found bool) {

@@ -11,7 +11,6 @@ import (
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/settings"
 	"interleave/internal/analysis/stats"
-	"interleave/internal/base/message"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
@@ -182,8 +181,8 @@ type Result struct {
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
 	Wall *Wall `json:"wall,omitempty"`
 
-	missing  int             // see MissOthers
-	messages message.Catalog // see Messages
+	missing  int      // see MissOthers
+	messages Messages // see Messages
 
 	unmeasured []string           // see Unmeasured
 	alignment  settings.Alignment // see Aligned

@@ -42,7 +42,4 @@ func (w *Workload) noteLevel(c *command, s *state) {
 }
 
 // Server names the server that the protocol models, if it has several. Call it after SetProtocol.
-func (w *Workload) Server() string { return w.db.Server() }
-
-// Messages returns the references to settings in the text of Server and of the notes, for the web UI.
-func (w *Workload) Messages() message.Catalog { return w.db.Messages() }
+func (w *Workload) Server() message.Message { return w.db.Server() }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -285,21 +286,24 @@ func (w *Workload) Notes(txnproto.View) (notes []note.Note) {
 		firstError := strings.TrimSpace(strings.ReplaceAll(w.first, "\n", " "))
 		notes = append(notes, note.ScriptFailures.With(note.Args{Count: uint64(w.failed), Detail: firstError}))
 	}
-	var caveats []string
+	var caveats []message.Message
 	for _, s := range w.scripts {
 		for i := range s.commands {
 			if s.commands[i].does != runs {
 				continue
 			}
-			for text := range strings.SplitSeq(w.dialect.Lacks(s.commands[i].statement), "\n") {
-				if text != "" && !slices.Contains(caveats, text) {
-					caveats = append(caveats, text)
+			for _, m := range w.dialect.Lacks(s.commands[i].statement) {
+				if !slices.ContainsFunc(caveats, func(o message.Message) bool { return slices.Equal(o, m) }) {
+					caveats = append(caveats, m)
 				}
 			}
 		}
 	}
-	for _, text := range slices.Concat(caveats, w.db.RuntimeCaveats(), w.db.PlanCaveats(len(w.clients))) {
-		notes = append(notes, note.Unmodelled.With(note.Args{Detail: text}))
+	for _, text := range w.db.RuntimeCaveats() {
+		caveats = append(caveats, message.Text(text))
+	}
+	for _, m := range append(caveats, w.db.PlanCaveats(len(w.clients))...) {
+		notes = append(notes, note.Unmodelled.With(note.Args{DetailMessage: m}))
 	}
 	return notes
 }

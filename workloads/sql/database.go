@@ -67,11 +67,8 @@ func (d *Database) SetProtocol(p *txnproto.Protocol, params txnproto.Params) {
 }
 
 // Server returns a text that names the simulated server, such as MariaDB, and says how to select another. It returns
-// "" if the protocol given to SetProtocol has no choice of servers.
-func (d *Database) Server() string { return d.engine().DescribeServer().String() }
-
-// Messages returns the references to settings in the text of Server and of the caveats, for the web UI.
-func (d *Database) Messages() message.Catalog { return d.engine().Messages() }
+// nil if the protocol given to SetProtocol has no choice of servers.
+func (d *Database) Server() message.Message { return d.engine().DescribeServer() }
 
 // Prepare compiles one statement against the current schema. An error includes its position in the text.
 func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
@@ -145,7 +142,7 @@ func (d *Database) AccessPaths() []AccessPath { return d.engine().AccessPaths() 
 func (d *Database) RuntimeCaveats() []string { return d.engine().RuntimeCaveats() }
 
 // PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
-func (d *Database) PlanCaveats(clients int) []string { return d.engine().PlanCaveats(clients) }
+func (d *Database) PlanCaveats(clients int) []message.Message { return d.engine().PlanCaveats(clients) }
 
 // OtherPlans returns the alternative query plans that could have changed the results of the statements run so far.
 func (d *Database) OtherPlans() []OtherPlan { return d.engine().OtherPlans() }

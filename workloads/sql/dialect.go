@@ -3,6 +3,7 @@ package sql
 import (
 	"cmp"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/frontend"
@@ -81,9 +82,9 @@ func (d *Dialect) Text(v Value) string {
 	return value.Display(v, d.engine.Semantics().PrintsBooleansAsIntegers)
 }
 
-// Lacks returns the caveats of a statement and its schema, one per line. They name the features that the real system
-// lacks, and those that the simulator accepts but does not model. It returns "" if there are none.
-func (d *Dialect) Lacks(s *Statement) string {
+// Lacks returns the caveats of a statement and its schema. They name the features that the real system lacks,
+// and those that the simulator accepts but does not model.
+func (d *Dialect) Lacks(s *Statement) []message.Message {
 	return frontend.StatementCaveats(d.implementation(), s)
 }
 

@@ -117,5 +117,5 @@ func Failure(r *result.Result) string {
 	if !r.Verdict.Failed() {
 		return ""
 	}
-	return string(r.Verdict) + ": " + webtext.Browser.Render(r.Messages().Lookup(r.Why))
+	return string(r.Verdict) + ": " + webtext.Browser.Render(r.Messages().Why)
 }

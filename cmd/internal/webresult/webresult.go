@@ -12,13 +12,18 @@ import (
 
 // The JSON of a result has only the command line's text, so its references to settings travel beside it.
 type envelope struct {
-	Result   *result.Result  `json:"result"`
-	Messages message.Catalog `json:"messages,omitempty"`
+	Result   *result.Result    `json:"result"`
+	Messages result.Messages   `json:"messages"`
+	Details  []message.Message `json:"details"` // the DetailMessage of each note
 }
 
 // Encode returns the text that Decode reads.
 func Encode(r *result.Result) (string, error) {
-	text, err := json.Marshal(envelope{r, *r.Messages()})
+	e := envelope{Result: r, Messages: r.Messages()}
+	for _, n := range r.NoteDetails {
+		e.Details = append(e.Details, n.Args.DetailMessage)
+	}
+	text, err := json.Marshal(e)
 	return string(text), err
 }
 
@@ -31,6 +36,10 @@ func Decode(text string) (*result.Result, error) {
 	if e.Result == nil {
 		return nil, errors.New("results: one is empty: want the result of a run")
 	}
-	*e.Result.Messages() = e.Messages
+	e.Result.SetWhy(message.Restore(e.Result.Why, e.Messages.Why))
+	e.Result.SetIsolationNote(message.Restore(e.Result.Isolation.Note, e.Messages.IsolationNote))
+	for i := range min(len(e.Details), len(e.Result.NoteDetails)) {
+		e.Result.NoteDetails[i].Args.DetailMessage = e.Details[i]
+	}
 	return e.Result, nil
 }

@@ -56,7 +56,7 @@ func (l *NoteList) AddResults(results []*result.Result) {
 	found := findings.Writer{Wording: l.render}.OfRuns(runset.New(results), nil)
 	seen := map[note.Kind]bool{}
 	for _, n := range found.Notes() {
-		switch text := l.textOf(n, results); {
+		switch text := l.textOf(n); {
 		case n.Category == note.Remark && seen[n.Kind]:
 			l.MoreNotes = append(l.MoreNotes, text)
 		case slices.Contains([]note.Category{note.Departure, note.Placement, note.Replication, note.Server}, n.Category):
@@ -68,15 +68,13 @@ func (l *NoteList) AddResults(results []*result.Result) {
 	}
 }
 
-// textOf returns the text of a note about the results. A departure from a published design begins with the protocol's
+// textOf returns the text of a note. A departure from a published design begins with the protocol's
 // full name, instead of the command line's label.
-func (l *NoteList) textOf(n result.Note, results []*result.Result) string {
-	i := slices.IndexFunc(results, func(r *result.Result) bool { return r.Protocol() == n.Args.Protocol })
-	if n.Kind != note.DesignDeparture || i < 0 {
+func (l *NoteList) textOf(n result.Note) string {
+	if n.Kind != note.DesignDeparture || n.Args.Protocol == "" {
 		return n.Text
 	}
-	detail := results[i].Messages().Lookup(n.Args.Detail)
-	return label.ProtocolTitle(n.Args.Protocol) + " " + message.Renderer(l.render).Render(detail)
+	return label.ProtocolTitle(n.Args.Protocol) + " " + message.Renderer(l.render).Render(n.Detail())
 }
 
 // render is Browser, and also sets NamesSettings.

@@ -136,17 +136,21 @@ func (r *run) share(parts ...wire.Part) (sum float64) {
 }
 
 // fallingBehind names the kind of device whose queue of background work has grown throughout the run, with the settings
-// that control it. It returns "" if no device is that far behind. No request waits for background work, so the measured
+// that control it. It returns nil if no device is that far behind. No request waits for background work, so the measured
 // throughput can be far higher than the device can sustain.
-func (r *run) fallingBehind() string {
+func (r *run) fallingBehind() message.Message {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for _, n := range r.Load.Nodes {
 		if n.CPUBacklog > limit {
-			return r.text(message.Sprintf("CPUs (%v)", message.Setting(cmp.Or(when(n.Group.CPUs > 0, "shared-cpus"), "cpus"))))
+			setting := "cpus"
+			if n.Group.CPUs > 0 {
+				setting = "shared-cpus"
+			}
+			return message.Sprintf("CPUs (%v)", message.Setting(setting))
 		}
 		if n.DiskBacklog > limit {
-			return r.text(message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io")))
+			return message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io"))
 		}
 	}
-	return ""
+	return nil
 }

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -28,8 +27,8 @@ func Diagnose(res *result.Result, o *Observations) {
 	r := &run{o, res}
 	r.noteFaults()
 	r.noteUnused()
-	if server := r.text(o.Protocol.Server); server != "" {
-		r.note(note.ModelledServer, note.Args{Detail: server})
+	if server := o.Protocol.Server; len(server) > 0 {
+		r.note(note.ModelledServer, note.Args{DetailMessage: server})
 	}
 	r.noteRunLength()
 	res.AddNotes(slices.Concat(r.bottlenecks(), r.biases(), r.placementNotes())...)
@@ -43,7 +42,7 @@ const minReadOnlyShare = 0.1
 // published evaluations often omit, and the built-ins that another module has replaced.
 func (r *run) noteDepartures() {
 	for _, d := range r.Protocol.Departures {
-		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, Detail: r.text(d.Text), Effect: d.Effect, Share: d.Cost})
+		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, DetailMessage: d.Text, Effect: d.Effect, Share: d.Cost})
 	}
 	if r.Protocol.AssumedLatches {
 		r.note(note.AssumedLatches, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(r.result.Resources.LatchedSteps, ", ")})
@@ -65,6 +64,3 @@ func (r *run) noteDepartures() {
 }
 
 func (r *run) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
-
-// text returns m as a string, and stores m in the result so that each user interface can render it in its own way.
-func (r *run) text(m message.Message) string { return r.result.Messages().Add(m) }

@@ -60,7 +60,7 @@ func ExplainClock(res *result.Result, c Clock) {
 	args := note.Args{Subject: c.Owner, Duration: c.Offset, Protocol: c.Protocol, Limit: c.Bound}
 	switch res.Verdict {
 	case result.VerdictIsolation, result.VerdictWrongRead, result.VerdictInvariant, result.VerdictStaleRead:
-		res.Why = res.Messages().Add(message.Sprintf("%v; %s", res.Messages().Lookup(res.Why), note.ClockBoundExceeded.With(args).Text))
+		res.SetWhy(message.Sprintf("%v; %s", res.Messages().Why, note.ClockBoundExceeded.With(args).Text))
 	default:
 		args.Detail = "its isolation level is not guaranteed"
 		if c.OnlyFreshness {

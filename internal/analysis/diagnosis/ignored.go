@@ -25,75 +25,85 @@ import (
 // TestIgnoredSettingsChangeNothing in package sim checks. Any other text first says which effect is missing or remains.
 var ignoreRules = []struct {
 	settings string // the names of the settings, separated by spaces
-	why      func(*run) string
+	why      func(*run) message.Message
 }{
-	{"timestamps clock-skew clock-drift clock-catch-up oracle-service", func(r *run) string {
+	{"timestamps clock-skew clock-drift clock-catch-up oracle-service", func(r *run) message.Message {
 		return when(r.Protocol.Draws == 0, "(no timestamps are needed)")
 	}},
-	{"clock-catch-up", func(r *run) string { return when(!r.Used.ClockCatchUp, "(no attempt aborted for a slow clock)") }},
-	{"batch-checks", func(r *run) string {
+	{"clock-catch-up", func(r *run) message.Message {
+		return when(!r.Used.ClockCatchUp, "(no attempt aborted for a slow clock)")
+	}},
+	{"batch-checks", func(r *run) message.Message {
 		return when(!r.Used.BatchedChecks, "(no message had several operations with checks)")
 	}},
-	{"cpu-check", func(r *run) string { return when(!r.Used.Checks, "(no row was checked)") }},
-	{"cpu-step", func(r *run) string { return when(!r.Used.ListSteps, "(no list was traversed)") }},
-	{"cpu-row", func(r *run) string { return when(r.Settings.CPURow > 0 && !r.Used.Scans, "(no row was scanned)") }},
-	{"gc-interval", func(r *run) string { return when(!r.Used.GarbageCollection, "(no old versions were kept)") }},
-	{"start-spread", func(r *run) string {
-		return cmp.Or(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient > 0, "(clients with a fixed number of requests start at once)"))
+	{"cpu-check", func(r *run) message.Message { return when(!r.Used.Checks, "(no row was checked)") }},
+	{"cpu-step", func(r *run) message.Message { return when(!r.Used.ListSteps, "(no list was traversed)") }},
+	{"cpu-row", func(r *run) message.Message {
+		return when(r.Settings.CPURow > 0 && !r.Used.Scans, "(no row was scanned)")
+	}},
+	{"gc-interval", func(r *run) message.Message { return when(!r.Used.GarbageCollection, "(no old versions were kept)") }},
+	{"start-spread", func(r *run) message.Message {
+		return either(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient > 0, "(clients with a fixed number of requests start at once)"))
 	}},
 	{"think", (*run).whyClientsNeverPause},
 	{"local-latency", (*run).whyNoLocalLatency},
-	{"cpu-apply", func(r *run) string {
+	{"cpu-apply", func(r *run) message.Message {
 		if slices.ContainsFunc(r.Protocol.Stages, func(s txnproto.Stage) bool { return s.Cost == txnproto.CPUApply }) {
 			return when(r.Settings.CPUApply > 0 && r.Load.busiestThread().Busy == 0, "(no row was applied)")
 		}
 		return when(r.Settings.CPUApply > 0 && !r.Used.FollowerApply, "(no follower received a row)")
 	}},
 	{"shared-cpus", (*run).whyNothingIsShared},
-	{"cpus", func(r *run) string {
+	{"cpus", func(r *run) message.Message {
 		used := slices.ContainsFunc(r.Settings.CPUSharing.In(r.Settings.Machines), func(g cpushare.Group) bool { return g.CPUs == 0 })
 		if used {
-			return ""
+			return nil
 		}
-		return r.text(message.Sprintf("(%v gives every node its CPUs)", message.Setting("shared-cpus")))
+		return message.Sprintf("(%v gives every node its CPUs)", message.Setting("shared-cpus"))
 	}},
-	{"log-syncs", func(r *run) string { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
-	{"disk-sync", func(r *run) string { return when(r.Settings.Fsync == 0, freeSyncs) }},
-	{"latch", func(r *run) string { return when(!r.Used.LatchWaits, "(nothing waited for a latch)") }},
-	{"retry-discount", func(r *run) string { return when(!r.Used.RetryDiscount, "(no retry sent an operation again)") }},
-	{"cpu-commit", func(r *run) string {
-		return when(r.Protocol.InOrder && r.Settings.Shards == 1, r.whyLogicNode("needs no commit protocol"))
+	{"log-syncs", func(r *run) message.Message { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
+	{"disk-sync", func(r *run) message.Message { return when(r.Settings.Fsync == 0, freeSyncs) }},
+	{"latch", func(r *run) message.Message { return when(!r.Used.LatchWaits, "(nothing waited for a latch)") }},
+	{"retry-discount", func(r *run) message.Message { return when(!r.Used.RetryDiscount, "(no retry sent an operation again)") }},
+	{"cpu-commit", func(r *run) message.Message {
+		return onlyIf(r.Protocol.InOrder && r.Settings.Shards == 1, r.whyLogicNode("needs no commit protocol"))
 	}},
-	{"serve", func(r *run) string {
-		return when(r.Protocol.InOrder, r.whyLogicNode("executes a transaction only once it has all its locks"))
+	{"serve", func(r *run) message.Message {
+		return onlyIf(r.Protocol.InOrder, r.whyLogicNode("executes a transaction only once it has all its locks"))
 	}},
-	{"serve", func(r *run) string {
+	{"serve", func(r *run) message.Message {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "beyond the order of CPU work (no operation waited or aborted)")
 	}},
 	{"admission", (*run).whyAdmissionIsImmediate},
-	{"admission-order", func(r *run) string {
+	{"admission-order", func(r *run) message.Message {
 		return when(!r.Used.Policies.Reordered, "(no waiting request was passed over)")
 	}},
-	{"attempt-timeout", func(r *run) string { return when(!r.Used.AttemptTimeout, "(no attempt reached it before its commit)") }},
+	{"attempt-timeout", func(r *run) message.Message {
+		return when(!r.Used.AttemptTimeout, "(no attempt reached it before its commit)")
+	}},
 	{"pipeline", (*run).whyNotPipelined},
 	{"commit", (*run).whyNoCommitProtocol},
 	{"read-path", (*run).whyNoReadPath},
 	{"staleness", (*run).whyNoReadPath},
 	{"replicas leader-sync log-batch log-writes rpcs-in-flight", (*run).whyReplicasDoNotMatter},
-	{"replicas", func(r *run) string {
+	{"replicas", func(r *run) message.Message {
 		why := message.Sprintf("beyond the nodes of one zone (a log stays in its zone under %v)", message.SettingValue("full-replication", "async"))
-		return when(r.Settings.CopiesOfShard < r.Settings.Replicas, r.text(why))
+		return onlyIf(r.Settings.CopiesOfShard < r.Settings.Replicas, why)
 	}},
-	{"replication", func(r *run) string { return when(r.Settings.Replication == "none", r.whyReplicasDoNotMatter()) }},
-	{"fault", func(r *run) string { return when(slowsOnlyReplicas(r.Faults.Plan), r.whyReplicasDoNotMatter()) }},
-	{"lease", func(r *run) string {
+	{"replication", func(r *run) message.Message {
+		return onlyIf(r.Settings.Replication == "none", r.whyReplicasDoNotMatter())
+	}},
+	{"fault", func(r *run) message.Message {
+		return onlyIf(slowsOnlyReplicas(r.Faults.Plan), r.whyReplicasDoNotMatter())
+	}},
+	{"lease", func(r *run) message.Message {
 		return when(r.Settings.FullyReplicated, "(leaders are not replaced under full replication)")
 	}},
-	{"placement", func(r *run) string { return when(r.Settings.Shards == 1, "(there is one shard)") }},
-	{"leaders", func(r *run) string {
+	{"placement", func(r *run) message.Message { return when(r.Settings.Shards == 1, "(there is one shard)") }},
+	{"leaders", func(r *run) message.Message {
 		return when(r.Placement.Zones.IgnoreZones && r.Placement.LeadersAsDefault, samePlacement)
 	}},
-	{"followers", func(r *run) string { return when(r.Placement.FollowersAsDefault, samePlacement) }},
+	{"followers", func(r *run) message.Message { return when(r.Placement.FollowersAsDefault, samePlacement) }},
 	{"machines", (*run).whyNodesAreIdle},
 }
 
@@ -102,11 +112,21 @@ const (
 	freeSyncs     = "beyond the order of transfers (a sync takes no time)"
 )
 
-func when(holds bool, reason string) string {
+func when(holds bool, reason string) message.Message { return onlyIf(holds, message.Text(reason)) }
+
+func onlyIf(holds bool, reason message.Message) message.Message {
 	if holds {
 		return reason
 	}
-	return ""
+	return nil
+}
+
+// either returns the first reason that is not nil.
+func either(first, second message.Message) message.Message {
+	if first != nil {
+		return first
+	}
+	return second
 }
 
 // WatchedSettings returns the settings for which the rules must know whether they have their defaults.
@@ -138,20 +158,20 @@ func (r *run) noteUnused() {
 
 // noteIgnoredPauses adds a note for each think time of the workload that never took effect.
 func (r *run) noteIgnoredPauses() {
-	ignore := func(name, why string) {
-		r.note(note.ThinkTimeIgnored, note.Args{Subject: name, Detail: why})
+	ignore := func(name string, why message.Message) {
+		r.note(note.ThinkTimeIgnored, note.Args{Subject: name, DetailMessage: why})
 	}
 	for _, p := range r.Pauses.Ignored {
-		ignore(p.Name, r.text(message.Sprintf("(%v)", p.Why)))
+		ignore(p.Name, message.Sprintf("(%v)", p.Why))
 	}
-	if why := r.whyClientsNeverPause(); r.Pauses.Terminals && why != "" {
+	if why := r.whyClientsNeverPause(); r.Pauses.Terminals && why != nil {
 		ignore("terminals=standard", why)
 	}
 }
 
 // whyClientsNeverPause explains why no request had to wait for a think time after its predecessor.
-func (r *run) whyClientsNeverPause() string {
-	return cmp.Or(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient == 1, "(each client makes one request)"))
+func (r *run) whyClientsNeverPause() message.Message {
+	return either(when(r.Settings.Rate > 0, "(the loop is open)"), when(r.Settings.PerClient == 1, "(each client makes one request)"))
 }
 
 // ignoredSettings returns a note for each setting that made no difference to the run.
@@ -162,8 +182,8 @@ func (r *run) ignoredSettings() (notes []note.Note) {
 			if !slices.Contains(r.Settings.Changed, setting) || slices.Contains(noted, setting) {
 				continue
 			}
-			if why := rule.why(r); why != "" {
-				noted, notes = append(noted, setting), append(notes, note.SettingIgnored.With(note.Args{Setting: setting, Detail: why}))
+			if why := rule.why(r); why != nil {
+				noted, notes = append(noted, setting), append(notes, note.SettingIgnored.With(note.Args{Setting: setting, DetailMessage: why}))
 			}
 		}
 	}
@@ -172,14 +192,14 @@ func (r *run) ignoredSettings() (notes []note.Note) {
 
 // whyLogicNode returns the explanation for a setting that has no effect under --logic node. The argument
 // completes the sentence "--logic node ...".
-func (r *run) whyLogicNode(property string) string {
-	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
+func (r *run) whyLogicNode(property string) message.Message {
+	return message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property)
 }
 
-func (r *run) whyNothingIsShared() string {
+func (r *run) whyNothingIsShared() message.Message {
 	s := &r.Settings
 	if missing := s.CPUSharing.Beyond(s.Machines); len(missing) > 0 {
-		return "on nodes that the run lacks (" + cpushare.Group{Nodes: missing}.Name() + ")"
+		return message.Text("on nodes that the run lacks (" + cpushare.Group{Nodes: missing}.Name() + ")")
 	}
 	matters := func(g cpushare.Group) bool {
 		cpus := cmp.Or(g.CPUs, s.CPUs)
@@ -191,32 +211,32 @@ func (r *run) whyNothingIsShared() string {
 	return when(!slices.ContainsFunc(s.CPUSharing.In(s.Machines), matters), "(every node has the same CPU time as without it)")
 }
 
-func (r *run) whyNotPipelined() string {
+func (r *run) whyNotPipelined() message.Message {
 	switch {
 	case r.Used.Pipelining:
-		return ""
+		return nil
 	case r.Settings.SQL:
-		return "(SQL statements access one row at a time)"
+		return message.Text("(SQL statements access one row at a time)")
 	case r.Protocol.InOrder:
 		return r.whyLogicNode("sends whole transactions")
 	case r.Protocol.OrderMatters:
-		return "beyond reordering operations (the protocol cannot send them in parallel)"
+		return message.Text("beyond reordering operations (the protocol cannot send them in parallel)")
 	case r.Settings.Timestamps == client.FromOracle && r.Protocol.Draws&txnproto.DrawsStatement != 0:
-		return "beyond reordering operations (each needs its own snapshot from the oracle)"
+		return message.Text("beyond reordering operations (each needs its own snapshot from the oracle)")
 	default:
-		return "(no transaction issued two independent row operations without a think time between them)"
+		return message.Text("(no transaction issued two independent row operations without a think time between them)")
 	}
 }
 
-func (r *run) whyNoCommitProtocol() string {
+func (r *run) whyNoCommitProtocol() message.Message {
 	// With one shard, the choice among the built-in commit protocols has no effect. A commit protocol from another
 	// module may log differently even on one shard, so it is not reported as having no effect.
 	builtin := r.Protocol.BuiltInCommit && len(r.Extensions) == 0
-	return cmp.Or(when(r.Protocol.InOrder, r.whyLogicNode("needs no commit protocol")),
+	return either(onlyIf(r.Protocol.InOrder, r.whyLogicNode("needs no commit protocol")),
 		when(r.Settings.Shards == 1 && builtin, "(there is one shard)"))
 }
 
-func (r *run) whyNoReadPath() string {
+func (r *run) whyNoReadPath() message.Message {
 	if f := r.result.FollowerReads; f != nil {
 		return when(f.AtFollowers+f.AtLeaders == 0, "beyond the log writes that close timestamps (no transaction was declared read-only)")
 	}
@@ -225,30 +245,30 @@ func (r *run) whyNoReadPath() string {
 
 // whyReplicasDoNotMatter explains why the replicas had no effect on commits. The explanation is limited to commits,
 // because the replicas still use the network and the disks.
-func (r *run) whyReplicasDoNotMatter() string {
+func (r *run) whyReplicasDoNotMatter() message.Message {
 	reason := r.Protocol.AvoidsReplication
 	return when(reason != "", "on commits (it "+reason+")")
 }
 
-func (r *run) whyNoLocalLatency() string {
+func (r *run) whyNoLocalLatency() message.Message {
 	switch {
 	case r.Settings.FormerLocalLatency: // every spec of an earlier version has it, without having asked for it
-		return ""
+		return nil
 	case !r.Used.Loopback:
-		return "(no message stayed within a node)"
+		return message.Text("(no message stayed within a node)")
 	default:
 		return when(r.Settings.Loopback < r.Settings.LocalLatency, "beyond the latency of the network")
 	}
 }
 
-func (r *run) whyAdmissionIsImmediate() string {
+func (r *run) whyAdmissionIsImmediate() message.Message {
 	if r.Used.AdmissionWithoutShard {
-		return "at nodes that lead no shard (a node waits only for its own CPUs)"
+		return message.Text("at nodes that lead no shard (a node waits only for its own CPUs)")
 	}
 	return when(!r.Used.AdmissionDelay, "(no transaction arrived at busy CPUs)")
 }
 
-func (r *run) whyNodesAreIdle() string {
+func (r *run) whyNodesAreIdle() message.Message {
 	// Under --logic node, even a node without a replica is not idle, because it can execute stored procedures.
 	return when(r.Placement.NodesWithReplicas < r.Settings.Machines && r.Settings.Logic != "node", "beyond the nodes that hold a replica")
 }

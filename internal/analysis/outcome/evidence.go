@@ -1,6 +1,9 @@
 package outcome
 
-import "interleave/internal/base/note"
+import (
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
+)
 
 // Evidence is what the detectors have observed about the steadiness of a run, and what its metrics do not show. Each field
 // has one detector, and nothing resets it.
@@ -50,7 +53,7 @@ func (e Evidence) Reason() string {
 	case e.Disturbed:
 		return ""
 	case e.FallingBehind != "":
-		return note.FallingBehind(e.FallingBehind)
+		return note.FallingBehind(message.Text(e.FallingBehind)).String()
 	case e.Drifts:
 		return note.DriftingLatency
 	case e.Backlog.Grows, e.Backlog.Ages:

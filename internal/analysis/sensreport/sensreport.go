@@ -56,9 +56,6 @@ type Question struct {
 	// Caveats are the reasons not to take the result at face value. Those of the ranking have no scope. Those of a
 	// reversal, a broken tie or another finding have the flags of its alternative as their scope.
 	Caveats caveat.List `json:"caveats,omitempty"`
-
-	// Messages has the references to settings in the Flags and the Refusal of each alternative. It is not stored.
-	Messages message.Catalog `json:"-"`
 }
 
 // Row is a protocol under the given settings.
@@ -87,6 +84,8 @@ type Assumption struct {
 	// Changes are the single changes. If there are several, "setting" and "value" join theirs with " + ".
 	Changes []Change `json:"changes"`
 	Flags   string   `json:"flags"` // the changes as flags of simulate run
+	// FlagsMessage is Flags with its references to settings. It is not stored.
+	FlagsMessage message.Message `json:"-"`
 	// DesignChoice is true if the changes alter a protocol itself, and not the conditions of the comparison.
 	DesignChoice bool `json:"design_choice,omitempty"`
 }
@@ -114,6 +113,8 @@ type Alternative struct {
 	Refusal  string   `json:"refusal,omitempty"`  // the reason of the first of them
 	Margin   *Ratio   `json:"margin,omitempty"`   // the margin, if it was tried with both leading protocols
 	Result   float64  `json:"result,omitempty"`   // with a single protocol, its metric
+	// RefusalMessage is Refusal with its references to settings. It is not stored.
+	RefusalMessage message.Message `json:"-"`
 	// Unranked is the leading protocol that has no valid value, with the reason. The margin is then only a score.
 	Unranked string `json:"unranked,omitempty"`
 	// ReversedMargin is the margin between the two protocols of the question's most important reversal or broken tie,

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/outcome"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
@@ -30,8 +31,8 @@ type Finished struct {
 	// Disturbed says that the run is not meant to reach a steady state, because of a finite workload, a fault or a
 	// failover.
 	Disturbed bool
-	// FallingBehind names the resource that cannot keep up with background writes, or is "".
-	FallingBehind string
+	// FallingBehind names the resource that cannot keep up with background writes, or is nil.
+	FallingBehind message.Message
 	// Gap is the expected time between two commits of a client, or two arrivals, without contention.
 	Gap time.Duration
 }
@@ -50,9 +51,9 @@ func (f *Finished) Assess(r *result.Result) {
 		e.Stopped = string(r.Verdict)
 	case f.Disturbed:
 		e.Disturbed = true
-	case f.FallingBehind != "":
-		e.FallingBehind = f.FallingBehind
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason()}))
+	case f.FallingBehind != nil:
+		e.FallingBehind = f.FallingBehind.String()
+		r.AddNotes(note.Unsteady.With(note.Args{DetailMessage: note.FallingBehind(f.FallingBehind)}))
 	case r.ChangesOverTime() && !r.Outcome().Has(outcome.NotSteady): // Only a backlog that no phase explains is unplanned.
 		e.Disturbed = true
 		r.CombinePhaseIntervals()

@@ -56,6 +56,15 @@ func Text(text string) Message {
 	return Message{{Kind: KindText, Text: text}}
 }
 
+// Restore returns m if text is its rendering, and otherwise text without references. It serves a string field that has its
+// message beside it, which is absent if the field was read from a file, and outdated if it has been assigned since.
+func Restore(text string, m Message) Message {
+	if m.String() == text {
+		return m
+	}
+	return Text(text)
+}
+
 // Setting refers to a setting of a run by the name that users see, such as "mpl".
 func Setting(name string) Message { return SettingValue(name, "") }
 

@@ -68,11 +68,14 @@ func TestErrorsKeepReferencesWhenWrapped(t *testing.T) {
 	}
 }
 
-func TestCatalog(t *testing.T) {
-	var c Catalog
-	if c.Add(Text("plain")); c != nil {
-		t.Errorf("text without references was recorded: %v", c)
+func TestRestoreKeepsOnlyTheMessageOfTheText(t *testing.T) {
+	m := Setting("mpl")
+	if got := Restore("--mpl", m); len(got) != 1 || got[0].Kind != KindSetting {
+		t.Errorf("got %+v, want the reference", got)
 	}
-	check(t, c.Lookup(c.Add(Sprintf("%v is off", Setting("check")))), "--check is off", "[check=] is off")
-	check(t, c.Lookup("--check is on"), "--check is on", "--check is on")
+	for _, outdated := range []Message{nil, m} {
+		if got := Restore("--rate", outdated); got.String() != "--rate" || got[0].Kind != KindText {
+			t.Errorf("got %+v, want only the text", got)
+		}
+	}
 }

@@ -44,6 +44,8 @@ type Args struct {
 	Changes  Changes       `json:"changes,omitzero"`      // the same advice as data; since version 0.6
 	Effect   Effect        `json:"effect,omitempty"`      // the direction in which a departure moves the result, if it is known; since version 0.9
 
+	// DetailMessage is Detail with its references to settings. If it is given, Kind.With derives Detail from it.
+	DetailMessage message.Message `json:"-"`
 	// Scope names the rows of a comparison that the note applies to. See Note.For.
 	Scope string `json:"-"`
 }
@@ -118,18 +120,20 @@ func (k Kind) With(args Args) Note {
 		panic("note: undefined kind " + string(k))
 	}
 	args.Advice = cmp.Or(args.Changes.String(), args.Advice)
+	args.Detail = cmp.Or(args.DetailMessage.String(), args.Detail)
 	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(fields{args, message.Text(args.Detail)}).String()}
 }
 
-// Message returns the text of n with its references to settings. details has those of Args.Detail. A note
-// that another release or module worded has no references.
-func Message(n Note, details message.Catalog) message.Message {
-	if d := n.Kind.definition(); d != nil {
-		if m := d.text(fields{n.Args, details.Lookup(n.Args.Detail)}); m.String() == n.Text {
-			return m
-		}
+// Detail returns Args.Detail, with its references to settings unless the note was read from a file.
+func (n Note) Detail() message.Message { return message.Restore(n.Args.Detail, n.Args.DetailMessage) }
+
+// Message returns the text of n with its references to settings. A note that another release or module worded has none.
+func (n Note) Message() message.Message {
+	d := n.Kind.definition()
+	if d == nil {
+		return message.Text(n.Text)
 	}
-	return message.Text(n.Text)
+	return message.Restore(n.Text, d.text(fields{n.Args, n.Detail()}))
 }
 
 func (k Kind) definition() *definition {

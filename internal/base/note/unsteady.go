@@ -3,6 +3,7 @@ package note
 import (
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 )
 
@@ -55,6 +56,6 @@ func Ageing(oldestNS int64) string {
 }
 
 // FallingBehind returns the detail for a resource that cannot keep up with background writes.
-func FallingBehind(resource string) string {
-	return "background writes fall ever further behind, so the " + resource + " cannot sustain this throughput"
+func FallingBehind(resource message.Message) message.Message {
+	return message.Sprintf("background writes fall ever further behind, so the %v cannot sustain this throughput", resource)
 }

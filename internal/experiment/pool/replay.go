@@ -128,7 +128,7 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 	}
 	if field != "" {
 		r.Verdict = result.VerdictModelDiffers
-		r.Why = r.Messages().Add(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
+		r.SetWhy(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
 			field, message.Use("replication", "raft"), shell.Requote(s.CommandOf("verify"))))
 	}
 	return r, err

@@ -39,10 +39,6 @@ func (q *question) report() (sensreport.Question, []sensreport.Reversal) {
 	for _, t := range q.trials {
 		out.Alternatives = append(out.Alternatives, q.alternative(t))
 		out.Caveats = append(out.Caveats, distinct(q.caveatsUnder(t)).In(t.flags())...)
-		out.Messages.Add(t.settings())
-		if t.refusal != nil {
-			out.Messages.Add(message.Of(t.refusal))
-		}
 	}
 	return out, reversals
 }
@@ -120,7 +116,7 @@ func (q *question) ranking(caveats caveat.List) (rows []sensreport.Row) {
 }
 
 func (t *trial) assumption() sensreport.Assumption {
-	a := sensreport.Assumption{Flags: t.flags(), DesignChoice: t.isDesignChoice()}
+	a := sensreport.Assumption{Flags: t.flags(), FlagsMessage: t.settings(), DesignChoice: t.isDesignChoice()}
 	var settings, values []string
 	for _, c := range t.Changes {
 		name := names.Shown(c.Name())
@@ -136,6 +132,7 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 	for i, r := range t.runs {
 		if r == nil {
 			a.Skipped, a.Refusal = append(a.Skipped, q.rows[i].name), t.refusal.Error()
+			a.RefusalMessage = message.Of(t.refusal)
 		}
 	}
 	ofLeads, ofTies := t.findings[:q.significantLeads()], t.findings[q.significantLeads():]

@@ -58,7 +58,7 @@ func ofNotes(w *runtext.Writer, caveats caveat.List) (all List) {
 			f.Severity = note.SeverityDetail
 		}
 		if n.Kind == note.DesignDeparture && n.Args.Detail != "" { // The reader of a page may not know the term.
-			f.paraphrase = "the model of " + prose.Quoted(n.Args.Protocol) + " " + w.Wording.Render(some[0].Messages().Lookup(n.Args.Detail))
+			f.paraphrase = "the model of " + prose.Quoted(n.Args.Protocol) + " " + w.Wording.Render(n.Detail())
 		}
 		if isRemark(n) { // The others begin with their category.
 			f.Text = "note: " + f.Text
@@ -73,14 +73,14 @@ func ofNotes(w *runtext.Writer, caveats caveat.List) (all List) {
 func notesOf(w *runtext.Writer, r *result.Result) []note.Note {
 	notes := slices.Clone(r.NoteDetails)
 	for i, n := range notes {
-		notes[i].Text = w.Wording.Render(note.Message(n, *r.Messages()))
+		notes[i].Text = w.Wording.Render(n.Message())
 	}
 	add := func(kind note.Kind, category note.Category, text string) {
 		if text != "" {
 			notes = append(notes, note.Note{Kind: kind, Category: category, Text: text})
 		}
 	}
-	add(isolationNote, note.ProtocolRemark, w.Wording.Render(r.Messages().Lookup(r.Isolation.Note)))
+	add(isolationNote, note.ProtocolRemark, w.Wording.Render(r.Messages().IsolationNote))
 	add(note.NothingCommitted, note.Remark, whyNoCommits(r))
 	add(allowedAnomaly, note.Remark, w.Wording.Render(anomalyOf(r)))
 	for i, n := range notes {

@@ -37,7 +37,7 @@ func Verdict(v result.Verdict) string { return cmp.Or(verdictLabels[v], string(v
 // Failure returns the verdict of a failed run, followed by its explanation. If the explanation already begins
 // with the verdict, it returns only the explanation.
 func Failure(r *result.Result) message.Message {
-	switch label, why := Verdict(r.Verdict), r.Messages().Lookup(r.Why); {
+	switch label, why := Verdict(r.Verdict), r.Messages().Why; {
 	case r.Why == "":
 		return message.Text(label)
 	case strings.HasPrefix(r.Why, label):

@@ -105,7 +105,7 @@ func sentenceOf(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 		return verdict
 	}
 	x := upsets[0]
-	return fmt.Sprintf("`%s` overtakes `%s` with %s; %s", detail.name(x.Winner), detail.name(x.Loser), renderFlags(q, x.Flags, detail), label.InSentence(verdict))
+	return fmt.Sprintf("`%s` overtakes `%s` with %s; %s", detail.name(x.Winner), detail.name(x.Loser), renderFlags(x.Assumption, detail), label.InSentence(verdict))
 }
 
 // mainVerdict is that on the tie if there is no ranking or the most important upset breaks it, and else that on the ranking.
@@ -130,7 +130,7 @@ func prospects(r *sensreport.Report, q *sensreport.Question, protocol string, de
 			with = " with the design choice "
 		}
 		if x.Winner == protocol {
-			items = append(items, "leads "+label.Series(x.Loser)+with+renderFlags(q, x.Flags, detail))
+			items = append(items, "leads "+label.Series(x.Loser)+with+renderFlags(x.Assumption, detail))
 		}
 	}
 	const shown = 2

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/caveat"
 	"interleave/internal/analysis/sensreport"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/render/findings"
 	"interleave/internal/render/label"
@@ -27,8 +28,11 @@ func caveatsOf(questions []sensreport.Question, detail Detail) (critical, warnin
 			}
 		}
 		for _, c := range all {
-			reverses := slices.ContainsFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Flags == c.Scope && a.Status == sensreport.Reverses })
-			c.Scope = render(&q, c.Scope, detail)
+			at := slices.IndexFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Flags == c.Scope })
+			reverses := at >= 0 && q.Alternatives[at].Status == sensreport.Reverses
+			if at >= 0 {
+				c.Scope = detail.Wording.Render(message.Restore(c.Scope, q.Alternatives[at].FlagsMessage))
+			}
 			if len(questions) > 1 {
 				c.Scope = strings.TrimSuffix(q.Scenario+", "+c.Scope, ", ")
 			}

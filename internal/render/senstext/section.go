@@ -129,7 +129,7 @@ func loadText(q *sensreport.Question, above []answer.Part, detail Detail) string
 func hasLoadRow(q *sensreport.Question, parts []answer.Part, detail Detail) bool {
 	at := slices.IndexFunc(q.Alternatives, func(a sensreport.Alternative) bool { return a.Setting == q.Load.Setting && a.Value == q.Load.At })
 	isLoad := func(row []string) bool {
-		return len(row) > 1 && strings.TrimPrefix(prose.Breakable(row[0]), "  ") == renderFlags(q, q.Alternatives[at].Flags, detail)
+		return len(row) > 1 && strings.TrimPrefix(prose.Breakable(row[0]), "  ") == renderFlags(q.Alternatives[at].Assumption, detail)
 	}
 	return at >= 0 && slices.ContainsFunc(parts, func(p answer.Part) bool { return slices.ContainsFunc(p.Table.Rows, isLoad) })
 }
@@ -174,7 +174,7 @@ func tieTable(q *sensreport.Question, detail Detail) layout.Table {
 			for _, x := range leads {
 				losers = append(losers, detail.name(x.Loser))
 			}
-			detail.addAlternative(&t, renderFlags(q, leads[0].Flags, detail), leadText(leads[0]), strings.Join(losers, ", "), cause(leads[0]))
+			detail.addAlternative(&t, renderFlags(leads[0].Assumption, detail), leadText(leads[0]), strings.Join(losers, ", "), cause(leads[0]))
 		}
 	}
 	return t

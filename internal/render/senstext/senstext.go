@@ -75,17 +75,12 @@ func Failures(r *sensreport.Report, style layout.Styler) (all []answer.Part) {
 	return all
 }
 
-// render returns the Flags or the Refusal of an alternative in the wording of detail.
-func render(q *sensreport.Question, text string, detail Detail) string {
-	return detail.Wording.Render(q.Messages.Lookup(text))
-}
-
-// renderFlags is render for the flags of an alternative, which the user can paste into a command.
-func renderFlags(q *sensreport.Question, flags string, detail Detail) string {
+// renderFlags returns the flags of an assumption in the wording of detail. The user can paste those of the command line.
+func renderFlags(a sensreport.Assumption, detail Detail) string {
 	if detail.Wording == nil {
-		return shell.Requote(flags)
+		return shell.Requote(a.Flags)
 	}
-	return render(q, flags, detail)
+	return detail.Wording.Render(message.Restore(a.Flags, a.FlagsMessage))
 }
 
 // conclusion says whether the ranking of a question holds.
@@ -97,7 +92,7 @@ func conclusion(r *sensreport.Report, q *sensreport.Question, detail Detail) str
 	case sensreport.Unmoved:
 		return "None of " + all + " moves the " + r.Title + " significantly."
 	case sensreport.Moved:
-		return fmt.Sprintf("Of %s, %s moves the %s of `%s` most.", all, renderFlags(q, q.MainEffects()[0].Flags, detail), r.Title, detail.name(q.First))
+		return fmt.Sprintf("Of %s, %s moves the %s of `%s` most.", all, renderFlags(q.MainEffects()[0].Assumption, detail), r.Title, detail.name(q.First))
 	case sensreport.NoRanking:
 		return "No protocol has a significant lead, so there is no ranking to reverse."
 	case sensreport.Untested:
@@ -158,7 +153,7 @@ func reversalTable(r *sensreport.Report, q *sensreport.Question, detail Detail) 
 		}
 		t.Add(title)
 		for _, x := range g[:shown] {
-			detail.addAlternative(&t, renderFlags(q, x.Flags, detail), leadText(x), thresholdText(x.Threshold), cause(x))
+			detail.addAlternative(&t, renderFlags(x.Assumption, detail), leadText(x), thresholdText(x.Threshold), cause(x))
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -231,7 +226,7 @@ func effectTable(r *sensreport.Report, q *sensreport.Question, detail Detail) la
 		if q.HasMargin() && a.Reason == "" {
 			change = asChange(*a.Margin)
 		}
-		t.Add(renderFlags(q, a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
+		t.Add(renderFlags(a.Assumption, detail), cmp.Or(a.Reason, r.Format(a.Result)), change)
 	}
 	return t
 }
@@ -269,7 +264,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 	var largest []string
 	for _, a := range q.LargestEffects() {
 		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) && q.Tie == nil && q.HasMargin() {
-			largest = append(largest, prose.Unbroken(renderFlags(q, a.Flags, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
+			largest = append(largest, prose.Unbroken(renderFlags(a.Assumption, detail)+" ("+cmp.Or(a.Unranked, Factor(*a.Margin))+")"))
 		}
 	}
 	if detail.full || q.Count(sensreport.Reverses) == 0 { // Otherwise the reversals are what matters.
@@ -288,7 +283,7 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 		}
 		items[title] = append(items[title], item)
 	}
-	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(renderFlags(q, a.Flags, detail)) }
+	unbroken := func(a sensreport.Alternative) string { return unbrokenFlags(renderFlags(a.Assumption, detail)) }
 	margin := func(a sensreport.Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
 	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b sensreport.Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
 		if a.Untested {
@@ -301,9 +296,9 @@ func alternativeFindings(q *sensreport.Question, detail Detail) (rows [][]string
 		switch {
 		case a.Skipped == nil || a.Combined:
 		case len(a.Skipped) == len(q.Ranking):
-			list("Not possible", render(q, a.Refusal, detail), unbroken(a))
+			list("Not possible", detail.Wording.Render(message.Restore(a.Refusal, a.RefusalMessage)), unbroken(a))
 		default:
-			list("Not possible", render(q, a.Refusal, detail), unbroken(a)+" with "+detail.names(a.Skipped))
+			list("Not possible", detail.Wording.Render(message.Restore(a.Refusal, a.RefusalMessage)), unbroken(a)+" with "+detail.names(a.Skipped))
 		}
 	}
 	for _, title := range titles {

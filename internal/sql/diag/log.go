@@ -1,6 +1,10 @@
 package diag
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/base/message"
+)
 
 // Systems is a set of dialects.
 type Systems uint8
@@ -23,9 +27,14 @@ type Target struct {
 // dialect is known, so they carry the deviations of all dialects.
 type Deviation struct {
 	Systems    Systems
-	Text       string // the text of the caveat, or the name of the refused feature
-	Word       string // the word that a refusal points at, or "" for a caveat
-	persistent bool   // if found in the schema, it applies to all later statements
+	Text       string          // the text of the caveat, or the name of the refused feature
+	Message    message.Message // Text with its references to settings, if it has any
+	Word       string          // the word that a refusal points at, or "" for a caveat
+	persistent bool            // if found in the schema, it applies to all later statements
+}
+
+func (v Deviation) equal(o Deviation) bool {
+	return v.Systems == o.Systems && v.Text == o.Text && v.Word == o.Word && v.persistent == o.persistent
 }
 
 // Log collects the diagnostics of the statement being prepared. Persistent deviations found in the schema carry

@@ -1,6 +1,10 @@
 package diag
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/base/message"
+)
 
 // Reporter raises the errors and records the caveats of one statement while it is compiled.
 type Reporter struct {
@@ -75,7 +79,7 @@ func (c *Reporter) Try(step func()) {
 }
 
 func (c *Reporter) addDeviation(v Deviation) {
-	if !slices.Contains(c.Log.Deviations, v) {
+	if !slices.ContainsFunc(c.Log.Deviations, v.equal) {
 		c.Log.Deviations = append(c.Log.Deviations, v)
 	}
 }
@@ -88,6 +92,11 @@ func (c *Reporter) Caveat(on Systems, text string) {
 // SchemaCaveat is Caveat, except that a caveat of the schema also applies to all later statements.
 func (c *Reporter) SchemaCaveat(on Systems, text string) {
 	c.addDeviation(Deviation{Systems: on, Text: text, persistent: true})
+}
+
+// SettingCaveat is Caveat for a message that refers to a setting. If persistent is set, it is SchemaCaveat.
+func (c *Reporter) SettingCaveat(on Systems, m message.Message, persistent bool) {
+	c.addDeviation(Deviation{Systems: on, Text: m.String(), Message: m, persistent: persistent})
 }
 
 // RefuseOn records a feature that is refused if the statement runs in a session of one of the given systems.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/sqltext"
@@ -45,6 +46,8 @@ const (
 type OtherPlan struct {
 	Change string // how it differs, such as "with a sequential scan"
 	Caveat string // explains the cause, and how to rewrite the SQL so that all plans give the same result
+
+	message message.Message // Caveat with its references to settings, if it has any
 
 	kind      planKind
 	statement diag.Source  // the statement that is planned differently; zero for scannedTables
@@ -104,7 +107,7 @@ func Excerpt(s *Statement) string {
 func (d *Database) OtherPlans() []OtherPlan {
 	plans := slices.Clone(d.Plans.others)
 	if caveat := d.PlanCaveat(); caveat != nil {
-		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat.String(), kind: scannedTables, wide: d.Plans.Wide, likely: true})
+		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat.String(), message: caveat, kind: scannedTables, wide: d.Plans.Wide, likely: true})
 	}
 	return plans
 }
@@ -124,15 +127,15 @@ func (d *Database) NextPlan() (OtherPlan, bool) {
 }
 
 // PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
-func (d *Database) PlanCaveats(clients int) []string {
-	var caveats []string
+func (d *Database) PlanCaveats(clients int) []message.Message {
+	var caveats []message.Message
 	var reported []OtherPlan
 	for _, p := range d.OtherPlans() {
 		same := func(o OtherPlan) bool {
 			return o.kind == p.kind && withoutLiterals(o.statement.Text) == withoutLiterals(p.statement.Text)
 		}
 		if p.likely && (clients > 1 || p.kind == RescannedSubquery) && !slices.ContainsFunc(reported, same) {
-			caveats, reported = append(caveats, p.Caveat), append(reported, p)
+			caveats, reported = append(caveats, message.Restore(p.Caveat, p.message)), append(reported, p)
 		}
 	}
 	return caveats

@@ -66,7 +66,7 @@ func (k *Clock) Caveat() message.Message {
 	return message.Sprintf("the clock starts at %s UTC (%v) and follows virtual time", k.at(0).Format(value.TimeLayouts[value.Timestamp]), message.Setting("start-time"))
 }
 
-func (eb *Builder) noteClock() { eb.SchemaCaveat(diag.AllSystems, eb.Clock.Caveat().String()) }
+func (eb *Builder) noteClock() { eb.SettingCaveat(diag.AllSystems, eb.Clock.Caveat(), true) }
 
 // currentTime compiles an expression that reads the clock. digits is the number of fractional digits, or -1 for
 // the dialect's default. See Semantics.ZonedClock.

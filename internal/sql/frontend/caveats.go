@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/sqltext"
@@ -66,16 +67,16 @@ var borrowedSyntax = []struct {
 	}},
 }
 
-// StatementCaveats returns the caveats of a statement and its schema, one per line, or "" if there are none. They
+// StatementCaveats returns the caveats of a statement and its schema. They
 // name syntax that the dialect's real server lacks, and features that the simulator accepts but does not model.
-func StatementCaveats(dialect Dialect, s *exec.Statement) string {
+func StatementCaveats(dialect Dialect, s *exec.Statement) []message.Message {
 	d := dialect.Identity()
-	var all []string
+	var all []message.Message
 	switch {
 	case dialect.FrontendRules().LacksLockingClause && s.Query != nil && len(s.Query.Locks) > 0:
-		all = append(all, "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead")
+		all = append(all, message.Text("SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead"))
 	case !dialect.ExecutionRules().BeginSetsLevel && s.Verb == exec.Begins && s.Level != txnproto.DefaultLevel:
-		all = append(all, "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level")
+		all = append(all, message.Text("BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level"))
 	}
 	o := sqltext.OutlineOf(s.Text)
 	for _, b := range borrowedSyntax {
@@ -83,13 +84,13 @@ func StatementCaveats(dialect Dialect, s *exec.Statement) string {
 			continue
 		}
 		if name, at := o.Find(b.phrases...); at >= 0 {
-			all = append(all, name+" is accepted here, but is not valid in the "+d.Name+" dialect")
+			all = append(all, message.Text(name+" is accepted here, but is not valid in the "+d.Name+" dialect"))
 		}
 	}
 	for _, v := range s.Deviations {
 		if v.Word == "" && v.Systems&d.System != 0 {
-			all = append(all, input.Printable(v.Text))
+			all = append(all, message.Restore(input.Printable(v.Text), v.Message))
 		}
 	}
-	return strings.Join(all, "\n")
+	return all
 }

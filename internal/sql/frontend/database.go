@@ -93,15 +93,6 @@ func (d *Database) DescribeServer() message.Message {
 	return d.serverEvidence.Describe(d.Protocol, d.Params)
 }
 
-// Messages returns the references to settings in the description of the server and in the caveats, which package sql
-// publishes as strings.
-func (d *Database) Messages() (c message.Catalog) {
-	for _, m := range []message.Message{d.DescribeServer(), d.PlanCaveat(), d.Clock.Caveat(), zeroTimeoutCaveat} {
-		c.Add(m)
-	}
-	return c
-}
-
 // Ask prepares a statement and runs it, as a server does with a statement that it receives as text. The
 // statement is nil if it could not be prepared.
 func (d *Database) Ask(s *exec.Session, store rowstore.Store, text diag.Source, variable func(string) (value.Value, bool)) (*exec.Statement, exec.Answer) {

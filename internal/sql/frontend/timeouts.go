@@ -29,7 +29,7 @@ func (c *commandCompiler) setLockTimeout(s *exec.Statement, n *nodes.VariableSet
 	}
 	disables := d == 0 && !resets(n)
 	if disables {
-		c.Caveat(diag.InnoDB|diag.SQLite, zeroTimeoutCaveat.String())
+		c.SettingCaveat(diag.InnoDB|diag.SQLite, zeroTimeoutCaveat, false)
 	}
 	s.Command = func(x *exec.Executor) {
 		d := d

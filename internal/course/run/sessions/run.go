@@ -107,7 +107,7 @@ func (c config) simulate(order []int) (*run, error) {
 	params := r.db.Params(c.protocol, c.params)
 	r.db.SetProtocol(c.protocol, params)
 	r.db.UsePlan(c.plan)
-	r.result.Server = r.db.Server()
+	r.result.Server = r.db.Server().String()
 	for i, s := range c.script.Sessions {
 		r.sessions = append(r.sessions, newSession(r, txnproto.ClientID(i)))
 		r.result.SessionNames = append(r.result.SessionNames, s.Name)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
 )
@@ -47,8 +48,8 @@ func (r *run) validate(refused *sql.Refusals) error {
 		if s == nil {
 			continue
 		}
-		for note := range strings.SplitSeq(r.dialect.Lacks(s), "\n") {
-			if note != "" && !slices.Contains(r.result.Notes, note) {
+		for _, note := range message.Strings(r.dialect.Lacks(s)) {
+			if !slices.Contains(r.result.Notes, note) {
 				r.result.Notes = append(r.result.Notes, note)
 			}
 		}
