@@ -97,7 +97,7 @@ func (p *panel) against() string {
 func (s *subject) commands() (all []string) {
 	protocols := map[string][]string{} // by the rest of the command
 	for _, v := range variantsIn(s.confs...) {
-		command := shell.ParseCommand(runset.CommandFor(v.Runs))
+		command := runset.CommandFor(v.Runs)
 		rest := command.Without("protocol").String()
 		if !slices.Contains(all, rest) {
 			all = append(all, rest)

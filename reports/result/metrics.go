@@ -57,7 +57,7 @@ var (
 	LateMetric = define(metric.Late, metric.Share, lower, "share of requests that reached the retry limit, or whose response time (age, if unfinished) "+
 		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
 		ofStarvation(func(k *Class) float64 { return stats.Ratio(lateCount(k), k.Requests()) })).titled("late share").ofRequests().unless(lateCensored).
-		within(func(c *Confidence) Interval { return orUnknown(cmp.Or(c.Late, c.Starved)) }) // the two were equal before version 0.9
+		within(func(c *Confidence) Interval { return orUnknown(c.Late) })
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
 

@@ -23,6 +23,7 @@ var migrations = []struct {
 	{"0.5", classifyStations},
 	{"0.7", (*Result).MarkCensored},
 	{"0.7", func(r *Result) { r.deviations.NearestRank = true }},
+	{"0.9", countLate},
 	{"0.10", deriveRecovery},
 	{"0.11", func(r *Result) { r.deviations.OwnHotSets = true }},
 	{"0.12", readHotSet},
@@ -84,6 +85,26 @@ func classifyStations(r *Result) {
 		default:
 			s.Kind = StationCPU
 		}
+	}
+}
+
+// countLate sets the fields on late requests, all of which counted as starved.
+func countLate(r *Result) {
+	if r.Starvation == nil || r.Starvation.Rule != "" {
+		return
+	}
+	count := func(s *Starvation, starved uint64) {
+		if s != nil {
+			s.Rule, s.Late, s.LateUnfinished = RuleLate, starved, s.Unfinished
+		}
+	}
+	count(r.Starvation, r.StarvedCount)
+	for _, k := range slices.Concat(r.Classes, r.mixedClasses()) {
+		count(k.Starvation, k.Starved)
+	}
+	r.Late = new(r.Starved)
+	if interval := r.Confidence.Starved; interval != nil {
+		r.Confidence.Late = new(*interval)
 	}
 }
 

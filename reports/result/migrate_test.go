@@ -61,6 +61,15 @@ func TestEarlierShortRunHasNoStarvedShare(t *testing.T) {
 	}
 }
 
+func TestAllLateRequestsOfEarlierResultsAreStarved(t *testing.T) {
+	r := decode(t, `{"version":"0.8.0","committed":8,"starved":0.25,"starved_count":2,"starvation":{},
+		"classes":[{"name":"a","committed":7,"unfinished":1,"starved":2,"starvation":{"unfinished":1}}]}`)
+	late, unfinished := r.Classes[0].LateRequests()
+	if share, _ := r.Measure("all", "late"); r.StarvationRule() != RuleLate || share != 0.25 || late != 2 || unfinished != 1 {
+		t.Errorf("the rule %q gives the late share %v, and %d late requests with %d unfinished", r.StarvationRule(), share, late, unfinished)
+	}
+}
+
 func TestEarlierResultsGetAVerdictOnRecovery(t *testing.T) {
 	loss := func(cause string) Availability {
 		return Availability{Baseline: 500, LastingLoss: &LastingLoss{Cause: cause}}

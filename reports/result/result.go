@@ -130,7 +130,7 @@ type Result struct {
 	Attempts      Attempts  `json:"attempts"`
 	Starved       float64   `json:"starved"` // share of all requests
 	StarvedCount  uint64    `json:"starved_count"`
-	Late          *float64  `json:"late,omitempty"`   // share of all requests; nil before version 0.9
+	Late          *float64  `json:"late,omitempty"`   // share of all requests; nil before version 0.3
 	StarvedBy     []Starved `json:"starved_requests"` // the slowest starved requests
 	LongestWaitNS int64     `json:"longest_wait_ns"`
 	Fairness      Fairness  `json:"fairness"`

@@ -9,9 +9,10 @@ import (
 
 // decodedSettings caches Result.Settings.
 type decodedSettings struct {
-	values  *settings.Values
-	spec    *byte // the start of the Spec that was decoded
-	command string
+	values      *settings.Values
+	spec        *byte // the start of the Spec that was decoded
+	command     string
+	peakCommand string
 }
 
 // Settings returns the run's settings as typed values. It decodes them on first use, and again if the spec or the command
@@ -22,13 +23,13 @@ func (r *Result) Settings() *settings.Values {
 		stored.Unused = r.Execution.Unused
 	}
 	if p := r.Peak; p != nil {
-		stored.Command, stored.AtPeak, stored.PeakClients, stored.SubjectTo = p.Command, true, p.Clients, p.SubjectTo
+		stored.PeakCommand, stored.AtPeak, stored.PeakClients, stored.SubjectTo = p.Command, true, p.Clients, p.SubjectTo
 	}
 	if len(r.Spec) == 0 {
 		return settings.Decode(stored)
 	}
-	if d := r.decoded; d == nil || d.spec != &r.Spec[0] || d.command != stored.Command {
-		r.decoded = &decodedSettings{settings.Decode(stored), &r.Spec[0], stored.Command}
+	if d := r.decoded; d == nil || d.spec != &r.Spec[0] || d.command != stored.Command || d.peakCommand != stored.PeakCommand {
+		r.decoded = &decodedSettings{settings.Decode(stored), &r.Spec[0], stored.Command, stored.PeakCommand}
 	}
 	return r.decoded.values
 }

@@ -56,33 +56,24 @@ const (
 )
 
 // StarvationRule returns the rule by which the run's requests count as starved. Shares under different rules are not
-// comparable. It returns "" for results before version 0.3, which count attempts.
+// comparable. It returns "" for a result without Starvation, which counts attempts.
 func (r *Result) StarvationRule() string {
-	switch {
-	case r.Starvation == nil:
+	if r.Starvation == nil {
 		return ""
-	case r.Starvation.Rule == "":
-		return RuleLate
-	default:
-		return r.Starvation.Rule
 	}
+	return r.Starvation.Rule
 }
 
 // OverloadHidesStarvation reports whether the run meets no upper bound on its starved share, because its requests are mostly
 // late or it stopped making progress.
 func (r *Result) OverloadHidesStarvation() bool { return r.Hides(StarvedMetric.Metric) != 0 }
 
-// LateRequests returns the number of late requests, and how many of them are unfinished. Unlike the fields of
-// Starvation, it is also valid for results before version 0.9.
+// LateRequests returns the number of late requests, and how many of them are unfinished.
 func (k *Class) LateRequests() (all, unfinished uint64) {
-	switch s := k.Starvation; {
-	case s == nil:
+	if k.Starvation == nil {
 		return k.Starved, 0
-	case s.Rule == "":
-		return k.Starved, s.Unfinished
-	default:
-		return s.Late, s.LateUnfinished
 	}
+	return k.Starvation.Late, k.Starvation.LateUnfinished
 }
 
 func lateCount(k *Class) uint64 {
@@ -126,18 +117,20 @@ func (r *Result) MarkCensored() {
 	if !anyHidden {
 		return
 	}
-	mixed := []*Starvation{r.Starvation}
-	for i := range r.ClientGroups {
-		mixed = append(mixed, r.ClientGroups[i].Starvation)
+	for _, k := range append(r.mixedClasses(), Class{Starvation: r.Starvation}) {
+		if k.Starvation != nil {
+			k.Starvation.Censored = true
+		}
+	}
+}
+
+// mixedClasses returns the groups of clients, the zones and the localities. Each has requests of all transaction classes.
+func (r *Result) mixedClasses() (all []Class) {
+	for _, g := range r.ClientGroups {
+		all = append(all, g.Class)
 	}
 	if r.Zones != nil {
-		for _, k := range slices.Concat(r.Zones.Clients, r.Zones.Locality) {
-			mixed = append(mixed, k.Starvation)
-		}
+		all = slices.Concat(all, r.Zones.Clients, r.Zones.Locality)
 	}
-	for _, s := range mixed {
-		if s != nil {
-			s.Censored = true
-		}
-	}
+	return all
 }

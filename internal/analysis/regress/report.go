@@ -87,7 +87,7 @@ func newFinding(kind FindingKind, runs ...*result.Result) Finding {
 	if kind == NewlyFailed { // the run fails without the search that chose its load
 		return Finding{Kind: kind, Runs: runs, Command: runs[0].Command}
 	}
-	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs)}
+	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs).String()}
 }
 
 // ChangedConfiguration is a configuration in which the run of at least one seed has changed.

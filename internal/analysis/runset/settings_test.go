@@ -122,7 +122,7 @@ func TestCommands(t *testing.T) {
 		{"--seed=7 extend=both; seed=8; seed=9", "--run-length single --seed 7..9"},
 		{"--seed=7 extend=both run-length=pooled; seed=8; seed=9", "--seed 7..9"},
 	} {
-		wantPrinted(t, c[1], Arguments(CommandFor(sweep(c[0]))))
+		wantPrinted(t, c[1], Arguments(CommandFor(sweep(c[0])).String()))
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
 
@@ -103,7 +102,7 @@ func CommandWithRule(r *result.Result) string {
 	if r.StarvationRule() != result.RuleOvertaken || r.Command == "" {
 		return r.Command
 	}
-	return shell.ParseCommand(r.Command).With("starvation-rule", result.RuleOvertaken).String()
+	return r.Settings().RunCommand.With("starvation-rule", result.RuleOvertaken).String()
 }
 
 // UnequalThresholds returns the range of the starvation threshold of a class, if it spans over a factor of two and some

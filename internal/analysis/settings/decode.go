@@ -18,7 +18,7 @@ import (
 // Stored is what a result records about its settings.
 type Stored struct {
 	Spec     json.RawMessage
-	Command  string            // the command that asked for the run
+	Command  string            // the command that repeats the run
 	Fixed    map[string]string // the settings that the protocol fixes
 	Unused   []string          // those of settingtable.ListedIfUnused that had no effect
 	Measured bool              // the run was on real servers
@@ -26,6 +26,7 @@ type Stored struct {
 	AtPeak      bool // a search chose PeakClients, under the condition SubjectTo
 	PeakClients int
 	SubjectTo   string
+	PeakCommand string // the command that repeats the search
 
 	Alignment
 }
@@ -38,7 +39,11 @@ type Alignment struct {
 
 // Decode returns the settings of a result of any release. An unknown setting or a malformed value has only its text.
 func Decode(s Stored) *Values {
-	v := &Values{Command: shell.ParseCommand(s.Command), text: map[string]string{}, params: map[string][]string{}, order: NamesIn(s.Spec)}
+	v := &Values{RunCommand: shell.ParseCommand(s.Command), text: map[string]string{}, params: map[string][]string{}, order: NamesIn(s.Spec)}
+	v.Command = v.RunCommand
+	if s.AtPeak {
+		v.Command = shell.ParseCommand(s.PeakCommand)
+	}
 	v.Configuration = ConfigurationOf(v.Command)
 	for _, f := range v.Command.Flags {
 		v.Given = append(v.Given, Assignment{names.Resolve(f.Name), f.Value})

@@ -61,6 +61,8 @@ type Values struct {
 
 	// Command is the command that asked for the run, with any search for its load.
 	Command shell.Command
+	// RunCommand is the command that repeats the run alone. It is Command, unless a search chose the load.
+	RunCommand shell.Command
 	// Given has the settings of Command, in its order.
 	Given []Assignment
 	// Configuration is equal for runs that differ only in their seeds. With Seed, it identifies the run.
