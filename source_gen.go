@@ -43,7 +43,6 @@ import "embed"
 //go:embed internal/analysis/steady/*[^_]????.go internal/analysis/steady/*[^t].go
 //go:embed internal/analysis/tally/*[^_]????.go internal/analysis/tally/*[^t].go
 //go:embed internal/analysis/tunereport/*[^_]????.go internal/analysis/tunereport/*[^t].go
-//go:embed internal/analysis/upgrade/*[^_]????.go internal/analysis/upgrade/*[^t].go
 //go:embed internal/base/atomicfile/*[^_]????.go internal/base/atomicfile/*[^t].go
 //go:embed internal/base/console/*[^_]????.go internal/base/console/*[^t].go
 //go:embed internal/base/cpushare/*[^_]????.go internal/base/cpushare/*[^t].go

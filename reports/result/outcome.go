@@ -32,7 +32,7 @@ func (r *Result) Outcome() outcome.Outcome {
 	if r.failedOf(all) > outcome.MaxFailed {
 		o |= outcome.FailedRequests
 	}
-	return o &^ r.ignoredSymptoms()
+	return o
 }
 
 // steadiness returns the most serious symptom that the run is not in steady state.
@@ -118,9 +118,6 @@ func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
 func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	k := r.MeasuredClass(m.Class)
 	if tail, isLatency := m.Tail(); isLatency && k != nil {
-		if r.formerOutcome {
-			return r.formerlyHidesLatency(m, k)
-		}
 		if r.failedOf(k) > tail {
 			return outcome.FailedRequests
 		}
@@ -146,7 +143,7 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	case r.whole().mostlyLate():
 		return outcome.MostlyLate
 	case slices.ContainsFunc(r.LateClasses(), affects):
-		return outcome.LateClass &^ r.ignoredSymptoms()
+		return outcome.LateClass
 	default:
 		return 0
 	}

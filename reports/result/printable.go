@@ -20,7 +20,6 @@ func Printable(results []*Result) []*Result {
 		escaped := &Result{}
 		if text = rewriteStrings(text, input.Printable); text != nil && json.Unmarshal(text, escaped) == nil {
 			escaped.commit, escaped.missing, escaped.alignment = r.commit, r.missing, r.alignment
-			escaped.formerOutcome = r.formerOutcome
 			results[i] = escaped
 		}
 	}

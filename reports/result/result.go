@@ -187,9 +187,8 @@ type Result struct {
 	unmeasured []string           // see Unmeasured
 	alignment  settings.Alignment // see Aligned
 
-	evidence      outcome.Evidence // see Evidence
-	deviations    Deviations       // see Deviations
-	formerOutcome bool             // see WithFormerOutcome
+	evidence   outcome.Evidence // see Evidence
+	deviations Deviations       // see Deviations
 
 	fromFile bool             // see Printable
 	commit   string           // see Commit

@@ -60,7 +60,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, runresult.Availability{}) }},
 	caveat.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
-		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1}, &runresult.Starvation{Unfinished: 1}
+		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1, LateUnfinished: 1}, &runresult.Starvation{Unfinished: 1, LateUnfinished: 1}
 	}},
 	caveat.LongerDeadline: {both: true, deadline: "50ms", flaw: func(r *reports.Result) {
 		r.Misses = &runresult.Misses{}

@@ -114,8 +114,6 @@ func TestMixOfDedicatedClients(t *testing.T) {
 	want(t, "missing-class long 0", AgainstIn(shortP99, with(40_000, 0), rival))
 	shared := func(short, long uint64) Side { return closed(classes(short, result.Class{Committed: long})) }
 	want(t, "other-mix long 0.111", AgainstIn(shortP99, shared(40_000, 5000), shared(10_000, 10_000)))
-	lighter.Runs[0].Version = "0.8.0"
-	want(t, "other-mix long 0.111", AgainstIn(shortP99, lighter, rival))
 }
 
 func TestClassThatNeverRan(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
-	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
 )
@@ -178,7 +177,7 @@ func AgainstIn(m metric.Metric, s, rival Side) List {
 		all = append(all, s.longerDeadline(m, rival)...)
 	}
 	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) && !m.OfPhase() || m.Name == metric.StarvedWorst
-	if ofOneClass && s.Dedicated() && rival.Dedicated() && !upgrade.RankedByMix(s.Runs[0]) {
+	if ofOneClass && s.Dedicated() && rival.Dedicated() {
 		return all.Without(OtherMix)
 	}
 	return all

@@ -39,7 +39,7 @@ func TestADifferenceOfSharesAllowsForShortWindows(t *testing.T) {
 	starving := func(unfinished uint64, shares ...float64) *Variant {
 		return variant(ByStarved, seeds(fmt.Sprint("p", shares[0]), 1, shares, func(r *result.Result) {
 			r.Committed, r.Unfinished, r.Starved = 1000-unfinished, unfinished, r.Throughput
-			r.Starvation = &result.Starvation{Unfinished: unfinished}
+			r.Starvation = &result.Starvation{Unfinished: unfinished, LateUnfinished: unfinished}
 		})...)
 	}
 	best := starving(0, 0.01, 0.01, 0.01)

@@ -41,7 +41,7 @@ func TestStarvedShareIsUndefinedInAShortRun(t *testing.T) {
 
 func TestStarvationCause(t *testing.T) {
 	class := func(overThreshold uint64, blocking, restarts, other int64) *result.Class {
-		return &result.Class{Starved: 10, GivenUp: 10 - overThreshold, Starvation: &result.Starvation{OverThreshold: overThreshold, BlockingNS: blocking, RestartsNS: restarts, OtherNS: other}}
+		return &result.Class{Starved: 10, GivenUp: 10 - overThreshold, Starvation: &result.Starvation{Late: 10, OverThreshold: overThreshold, BlockingNS: blocking, RestartsNS: restarts, OtherNS: other}}
 	}
 	for i, c := range []struct {
 		seeds []*result.Class

@@ -97,7 +97,7 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 	slowClass := func(meanNS int64, starving uint64) func(*result.Result) {
 		return func(r *result.Result) {
 			r.Committed, r.WindowNS, r.OldestNS = 4000, 4000, 5000
-			r.Classes = []result.Class{{}, {Latency: result.Latency{MeanNS: meanNS}, Starvation: &result.Starvation{Unfinished: starving}}}
+			r.Classes = []result.Class{{}, {Latency: result.Latency{MeanNS: meanNS}, Starvation: &result.Starvation{LateUnfinished: starving}}}
 		}
 	}
 	for _, c := range []struct {

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,7 +10,6 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
-	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -146,17 +144,6 @@ func runOfOtherVersion(file string) (spec.Run, bool) {
 	}
 	run, err := RequestedRun(r)
 	return run, err == nil
-}
-
-// Refusal returns why this version refuses the settings of a run that another stored, or nil. A sweep
-// now skips such a run, although its spec asks for it.
-func Refusal(file string) error {
-	if run, ok := runOfOtherVersion(file); ok {
-		if refusal, ok := errors.AsType[*parts.IncompatibleError](run.Validate()); ok {
-			return refusal
-		}
-	}
-	return nil
 }
 
 // RunFiles returns the files of a directory's runs. If it has the spec of a

@@ -36,7 +36,7 @@ func TestIntervalsAllowForShortWindows(t *testing.T) {
 	report, _ := tuned(t, "--protocol occ,to", o, func(r *spec.Run, out *reports.Result) {
 		if r.MPL == 0 {
 			out.StarvedCount = 23 + uint64(r.Seed%3)
-			out.Starved, out.Starvation = float64(out.StarvedCount)/1000, &result.Starvation{Unfinished: 11}
+			out.Starved, out.Starvation = float64(out.StarvedCount)/1000, &result.Starvation{Unfinished: 11, LateUnfinished: 11}
 		}
 	})
 	const long = 0.013

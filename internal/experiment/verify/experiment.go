@@ -206,7 +206,11 @@ func (e *experiment) changedResults(changed []*reports.Result, differences []err
 	switch own := slices.IndexFunc(changed, func(r *reports.Result) bool { return !isOfOtherRelease(r) }); {
 	case own < 0:
 		protocols := input.Printable(strings.Join(runset.Protocols(changed), ", "))
-		return e.needsReleaseOf(changed[0], fmt.Sprintf("%s gives other results in %s, under %s", sim.Version, count, protocols))
+		reason := fmt.Sprintf("%s gives other results in %s, under %s", sim.Version, count, protocols)
+		if retired := retiredSettings(changed); retired != nil {
+			reason += "\nit no longer has these settings of the runs: " + input.Printable(strings.Join(retired, ", "))
+		}
+		return e.needsReleaseOf(changed[0], reason)
 	case e.otherSource:
 		return mismatchf("%s\nresults changed in %s, which another build may have stored", strings.TrimSpace(differences[own].Error()), count)
 	default:

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -78,6 +79,25 @@ func (e *experiment) needsReleaseOf(stored *reports.Result, reason string) error
 		err.build = e.builds[0]
 	}
 	return err
+}
+
+// retiredSettings returns the settings of stored runs that this release ignores, each with its value.
+func retiredSettings(results []*reports.Result) (all []string) {
+	for _, r := range results {
+		for _, name := range r.Settings().Names() {
+			if settingtable.IsRetired(name) {
+				all = append(all, name+" "+r.Setting(name))
+			}
+		}
+		run, _ := spec.StoredRun(r.Spec, r.Version) // The run has been repeated.
+		for _, implied := range spec.RetiredSettings(&run, r.Version) {
+			if !slices.Contains(r.Settings().Names(), implied.Setting) {
+				all = append(all, implied.Setting+" "+implied.Value)
+			}
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // readSweepOfOtherRelease reads the runs of a sweep, if another release has stored all of them. This one may expand the
