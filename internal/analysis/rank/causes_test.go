@@ -100,7 +100,7 @@ func TestWorstStarvation(t *testing.T) {
 	// An unstable run is the worst only if its backlog consists of starved requests.
 	uneven[1].Evidence().Backlog.Grows = true
 	want(t, "b long 0.25", worst(slices.Concat(uneven, steady)...))
-	uneven[1].Starvation.Unfinished, uneven[1].Committed = 1, 1e6
+	uneven[1].Starvation.Unfinished, uneven[1].Starvation.LateUnfinished, uneven[1].Committed = 1, 1, 1e6
 	want(t, "a long 0.15", worst(slices.Concat(uneven, steady)...))
 
 	// It stays the worst if that class is too slow for the run to be called unstable.

@@ -114,7 +114,7 @@ func TestTooShortToBeCalledUnstable(t *testing.T) {
 		{"at its peak", func(r *result.Result) { r.Peak = &result.Peak{Clients: 2} }, true},
 		{"livelocked", func(r *result.Result) { r.Verdict = result.VerdictLivelocked }, false},
 		{"background writes", func(r *result.Result) { r.OldestNS = 25 }, false},
-		{"young but starved", func(r *result.Result) { r.OldestNS, r.Starvation.Unfinished = 25, 1 }, true},
+		{"young but starved", func(r *result.Result) { r.OldestNS, r.Starvation.LateUnfinished = 25, 1 }, true},
 		{"retry buffers", func(r *result.Result) { r.Unfinished = 100 }, true},
 		{"queue of three deviations", openLoop(60, 0), true},
 		{"longer queue", openLoop(61, 0), false},

@@ -8,7 +8,11 @@ import (
 
 // TestOnlyProcessorsLimit: a disk that is always busy serves more writers with the same syncs.
 func TestOnlyProcessorsLimit(t *testing.T) {
-	r := &result.Result{Resources: result.Resources{Stations: []result.Station{{Name: "n1 cpu", Utilisation: 0.5}, {Name: "n1 disk", Utilisation: 1}, {Name: "n1 data disk 1", Utilisation: 1}}}}
+	r := &result.Result{Resources: result.Resources{Stations: []result.Station{
+		{Name: "n1 cpu", Kind: result.StationCPU, Utilisation: 0.5},
+		{Name: "n1 disk", Kind: result.StationLogDisk, Utilisation: 1},
+		{Name: "n1 data disk 1", Kind: result.StationDataDisk, Utilisation: 1},
+	}}}
 	if l := saturatedCPUs(r); l != "" {
 		t.Errorf("%s limits", l)
 	}

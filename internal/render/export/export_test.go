@@ -50,6 +50,17 @@ func TestJSONGolden(t *testing.T) {
 		t.Fatal(err)
 	}
 	golden.Check(t, "run.json", b.String())
+}
+
+func TestJSONIsWrittenAgainAsItWasRead(t *testing.T) {
+	runs := fake.ThreeRuns()
+	for _, r := range runs {
+		r.Version = "1.0.0" // A result without a version is one of the first release, and is converted.
+	}
+	var b bytes.Buffer
+	if err := WriteJSON(&b, rank.ByThroughput, runs, "c0ffee"); err != nil {
+		t.Fatal(err)
+	}
 	var back struct{ Runs []*result.Result }
 	if err := json.Unmarshal(b.Bytes(), &back); err != nil {
 		t.Fatal(err)
