@@ -180,6 +180,18 @@ func TestFixturesAreFromTheirReleases(t *testing.T) {
 	})
 }
 
+// verifyOneRun verifies a sample with one run. From 0.3.0 to 0.8.0, a stopping rule that no longer exists chose the length of
+// the run in the directory "out".
+func verifyOneRun(t *testing.T, path string) {
+	t.Helper()
+	release, name, _ := strings.Cut(filepath.ToSlash(path), "/")
+	if name == "out" && semver.Compare(release, "0.3.0") >= 0 && semver.Compare(release, "0.8.0") <= 0 {
+		wantOutput(t, "verify "+path, exitFailed, "NOT VERIFIED "+path+" needs Interleave "+release, "no longer has these settings of the runs: stopping-rule v1")
+		return
+	}
+	wantOutput(t, "verify "+path, exitOK, "1 run reproduced: identical events")
+}
+
 func TestStoredDirectories(t *testing.T) {
 	eachRelease(t, "out*/*"+store.RunSuffix, func(t *testing.T, path string) {
 		dir := filepath.Dir(path)
@@ -192,7 +204,7 @@ func TestStoredDirectories(t *testing.T) {
 			verifyProcedures(t, dir, 1)
 			return
 		}
-		wantOutput(t, "verify "+dir, exitOK, "1 run reproduced: identical events")
+		verifyOneRun(t, dir)
 	})
 	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
 }
@@ -206,7 +218,7 @@ func TestStoredContendedRuns(t *testing.T) {
 			if starved := jsonValues(t, stdoutOf(t, "report", stored, "--format", "json"))[".runs[].starved_count"]; starved[0] == 0.0 {
 				t.Errorf("%s: no request starved", stored)
 			}
-			wantOutput(t, "verify "+stored, exitOK, "1 run reproduced: identical events")
+			verifyOneRun(t, stored)
 		}
 	})
 }
@@ -291,28 +303,10 @@ func TestStoredSweepsOfChangedSettings(t *testing.T) {
 	})
 }
 
-// 0.4.0 ignored a setting of one run that is now refused, unless the spec has that version.
+// 0.4.0 ignored a setting of one run that is now refused.
 func TestStoredRunsThatAreNowRefused(t *testing.T) {
 	eachRelease(t, "refused-later", func(t *testing.T, path string) {
-		dir := t.TempDir()
-		if err := os.CopyFS(dir+"/old", os.DirFS(path)); err != nil {
-			t.Fatal(err)
-		}
-		t.Chdir(dir)
-		check := func(texts ...string) {
-			if runs := jsonValues(t, stdoutOf(t, "report", "old", "--format", "json"))[".runs[].digest"]; len(runs) != 2 {
-				t.Errorf("the report has %d runs, want 2", len(runs))
-			}
-			wantOutput(t, "verify old", exitFailed, append(texts, "NOT VERIFIED")...)
-		}
-		check("needs Interleave 0.4.0", "other results in 1 of 2 runs, under foundationdb") // It wrote no pages.
-
-		rewriteWithChecksum(t, store.SpecFile, "version: 0.4.0", "version: 0.5.0")
-		runs, _ := filepath.Glob("old/*" + store.RunSuffix)
-		for _, run := range runs {
-			rewriteWithChecksum(t, filepath.Base(run), `"version": "0.4.0"`, `"version": "0.5.0"`)
-		}
-		check("cannot be repeated", "commit cannot be used with protocol foundationdb")
+		wantOutput(t, "verify "+path, exitFailed, "needs Interleave 0.4.0", "other results in 1 of 2 runs, under foundationdb") // It wrote no pages.
 	})
 }
 

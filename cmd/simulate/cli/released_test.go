@@ -117,11 +117,20 @@ func TestReleasedCSV(t *testing.T) {
 		}
 		stored := splitLines(stdoutOf(t, "report", release+"/results.json", "--format", format))
 		fresh := stdoutOf(t, "run", "--spec", release+"/spec.yaml", "--jobs", "1", "--format", format)
+		withoutOutcome := func(row string) string { return row[:strings.LastIndex(row, ",")] }
+		if strings.HasSuffix(want[0], ",outcome") {
+			if !slices.Equal(stored, want) {
+				t.Errorf("the report differs from %s", path)
+			}
+			for i, row := range want {
+				want[i] = withoutOutcome(row)
+			}
+		}
 		if head := splitLines(fresh)[0]; head != want[0]+",outcome" {
 			t.Errorf("columns: %s, want %s", head, want[0])
 		}
 		for i, row := range stored {
-			stored[i] = row[:strings.LastIndex(row, ",")] // without the outcome
+			stored[i] = withoutOutcome(row)
 		}
 		for _, row := range want {
 			if !slices.Contains(stored, row) {

@@ -78,11 +78,6 @@ func TestVerifyNeedsNoSpecOfAnotherRelease(t *testing.T) {
 	wantOutput(t, "verify old", exitOK, "2 runs reproduced: identical events", "metrics were not compared: that needs Interleave 0.4.0")
 }
 
-func TestVerifyNamesASettingThatNoLongerExists(t *testing.T) {
-	enterReleases(t, "0.8.0")
-	wantOutput(t, "verify 0.8.0/out", exitFailed, "NOT VERIFIED 0.8.0/out needs Interleave 0.8.0", "no longer has these settings of the runs: stopping-rule v1")
-}
-
 func TestVerifyMissesNoRunOfAnotherRelease(t *testing.T) {
 	files, run := earlierSweep(t)
 	write(t, "old/copy"+store.RunSuffix, files[run])
