@@ -159,7 +159,7 @@ func newStepped(t *testing.T, p *txnproto.Protocol, shards int) *stepped {
 	short := rng.Constant(100 * time.Nanosecond)
 	net, err := netsim.New(w.loop, 1, netsim.Config{
 		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
-		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: wire.KindNames(), NeverCut: true,
+		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: wire.KindNames(),
 	})
 	if err != nil {
 		t.Fatal(err)

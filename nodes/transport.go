@@ -88,11 +88,7 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 	if t.faults != nil && !t.applyFaults(&p, m) {
 		return event.Never
 	}
-	at := t.net.SendReliably(&p)
-	if at == event.Never {
-		t.undelivered(m)
-	}
-	return at
+	return t.net.SendReliably(&p)
 }
 
 // land returns message i, which has just arrived, and records its time on the network.
@@ -130,9 +126,7 @@ func (t *transport) applyFaults(p *netsim.Parcel, m *wire.Message) bool {
 	if fate.Echo > 0 {
 		echo, duplicate := *p, t.pool.Clone(m)
 		echo.Delay, echo.FIFO, echo.Arg = p.Delay+fate.Echo, false, duplicate.Index()
-		if t.net.SendReliably(&echo) == event.Never {
-			t.undelivered(duplicate)
-		}
+		t.net.SendReliably(&echo)
 	}
 	return true
 }

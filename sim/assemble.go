@@ -166,7 +166,7 @@ func (r *run) assemble() error {
 		return err
 	}
 	atomicCommit := s.AtomicCommit()
-	netCfg.Loss, netCfg.Kinds, netCfg.NeverCut = s.Loss, commitwire.KindNames(atomicCommit), true
+	netCfg.Loss, netCfg.Kinds = s.Loss, commitwire.KindNames(atomicCommit)
 	if s.Bandwidth != spec.Unset {
 		netCfg.BytesPerSecond = s.Bandwidth
 	}

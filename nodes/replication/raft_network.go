@@ -175,7 +175,7 @@ func (n *raftNetwork) transmit(p *packet, delay time.Duration) {
 		m.Bytes = p.call.bytes
 	}
 	at := n.cfg.Net.SendReliably(&m)
-	if fate.Echo > 0 && at != event.Never {
+	if fate.Echo > 0 {
 		n.cfg.Loop.At(at.Add(fate.Echo), n.hArrive, n.hold(p))
 	}
 }

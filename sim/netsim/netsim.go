@@ -1,6 +1,6 @@
 // Package netsim simulates the network between the sites of a run. Each pair of zones has a distribution
 // of one-way latency, and each directed link has a transmitter with limited bandwidth. Lost messages are
-// retransmitted, as by TCP, and a site can be cut off.
+// retransmitted, as by TCP.
 //
 // A message takes this path:
 //
@@ -17,7 +17,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 )
@@ -63,9 +62,6 @@ type Config struct {
 	BytesPerSecond int64
 	// Kinds are the names of the kinds of messages.
 	Kinds []string
-	// NeverCut declares that no site will be cut off. Messages in flight then need no tracking, and each
-	// costs only one event.
-	NeverCut bool
 }
 
 // Machine returns the site of machine i.
@@ -174,8 +170,7 @@ const (
 // Net is the network of one run.
 type Net struct {
 	loop   *event.Loop
-	links  []link // indexed by from*sites + to
-	sites  []siteState
+	links  []link     // indexed by from*sites + to
 	loss   uint64     // a transmission is lost if its 53-bit hash is below this threshold
 	latest event.Time // the latest arrival time of any message sent so far
 	cfg    Config
@@ -184,10 +179,6 @@ type Net struct {
 	recovery *recovery // nil unless the network has both Loss and FastRetransmit
 
 	usedLoopback bool
-
-	arrive  event.HandlerID
-	flights []flight
-	free    []uint32
 
 	from  event.Time // start of the statistics window
 	kinds [numKinds]kindCounts
@@ -220,22 +211,6 @@ type kindCounts struct {
 	bytes                                           int64
 }
 
-// siteState records whether a site is cut off, and how often it has been. A message is lost if the count
-// changes while it is in flight, even if the site is connected again when it arrives.
-type siteState struct {
-	cut  bool
-	cuts uint32
-}
-
-// flight is a message in flight.
-type flight struct {
-	from, to         Site
-	fromCuts, toCuts uint32
-	h                event.HandlerID
-	kind             Kind
-	arg              uint64
-}
-
 // New returns the network cfg describes. It reports an error, naming the field,
 // when cfg is not valid.
 func New(loop *event.Loop, seed rng.Seed, cfg Config) (*Net, error) {
@@ -247,7 +222,6 @@ func New(loop *event.Loop, seed rng.Seed, cfg Config) (*Net, error) {
 		cfg:   cfg,
 		loss:  uint64(cfg.Loss * (1 << 53)),
 		links: make([]link, len(cfg.Sites)*len(cfg.Sites)),
-		sites: make([]siteState, len(cfg.Sites)),
 		from:  loop.Now(),
 	}
 	for from, row := range cfg.Latency {
@@ -270,14 +244,13 @@ func New(loop *event.Loop, seed rng.Seed, cfg Config) (*Net, error) {
 			}
 		}
 	}
-	n.arrive = loop.Handle("netsim.arrive", n.arrived)
 	if cfg.FastRetransmit && n.loss > 0 {
 		n.recovery = newRecovery(n)
 	}
 	return n, nil
 }
 
-func (n *Net) linkIndex(from, to Site) int { return int(from)*len(n.sites) + int(to) }
+func (n *Net) linkIndex(from, to Site) int { return int(from)*len(n.cfg.Sites) + int(to) }
 
 // Config returns the network's configuration, which the caller must not modify.
 func (n *Net) Config() *Config { return &n.cfg }
@@ -293,8 +266,7 @@ func (n *Net) IdleAt(from, to Site) event.Time {
 	return max(n.loop.Now(), n.links[n.linkIndex(from, to)].idleAt)
 }
 
-// Send sends m and returns its arrival time. The handler runs at that time, unless the sender or the
-// receiver is cut off before then. If either is already cut off, or all retransmissions are lost, Send
+// Send sends m and returns its arrival time, at which the handler runs. If all retransmissions are lost, Send
 // drops the message and returns event.Never.
 //
 // Under Config.FastRetransmit, the delay that a loss causes is not yet known. Send then returns the time at
@@ -306,7 +278,7 @@ func (n *Net) IdleAt(from, to Site) event.Time {
 func (n *Net) Send(m *Parcel) event.Time { return n.send(m, false) }
 
 // SendReliably is like Send, but if all retransmissions are lost, it sends the message again over a new
-// connection. It returns event.Never only if the sender or the receiver is cut off.
+// connection. It never returns event.Never.
 func (n *Net) SendReliably(m *Parcel) event.Time { return n.send(m, true) }
 
 func (n *Net) send(m *Parcel, reliably bool) event.Time {
@@ -316,10 +288,6 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 	k := &n.kinds[m.Kind]
 	k.messages++
 	k.bytes += int64(m.Bytes)
-	if !n.cfg.NeverCut && (n.sites[m.From].cut || n.sites[m.To].cut) {
-		k.dropped++
-		return event.Never
-	}
 	l := &n.links[n.linkIndex(m.From, m.To)]
 	// Keys are unique only within a kind, so the hash includes the kind.
 	hash := rng.Hash(l.key+uint64(m.Kind), m.Key)
@@ -357,22 +325,15 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 	}
 	at, latency = at.Add(m.Detour), latency+m.Detour
 	n.latest = max(n.latest, at)
-	handler, arg := m.Handler, m.Arg
-	if !n.cfg.NeverCut {
-		from, to := &n.sites[m.From], &n.sites[m.To]
-		handler, arg = n.arrive, uint64(n.track(flight{m.From, m.To, from.cuts, to.cuts, m.Handler, m.Kind, m.Arg}))
-	}
 	if n.recovery != nil && m.From != m.To {
-		n.recovery.send(m, departs, segment{handler: handler, arg: arg, latency: latency, arrives: at, losses: losses})
+		n.recovery.send(m, departs, segment{handler: m.Handler, arg: m.Arg, latency: latency, arrives: at, losses: losses})
 	} else {
-		n.loop.At(at, handler, arg)
+		n.loop.At(at, m.Handler, m.Arg)
 	}
 	return at
 }
 
 // resend sends m over new connections until it is delivered.
-//
-// REQUIRES: neither the sender nor the receiver is cut off.
 func (n *Net) resend(m *Parcel) event.Time {
 	for {
 		m.Key = rng.Hash(m.Key, 1)
@@ -418,51 +379,9 @@ func (n *Net) LongestRetransmission() time.Duration {
 	return longest
 }
 
-// track stores a message in flight, and returns its index in n.flights.
-func (n *Net) track(f flight) uint32 {
-	i := freelist.Index(&n.flights, &n.free)
-	n.flights[i] = f
-	return i
-}
-
-func (n *Net) arrived(i uint64) {
-	f := n.flights[i]
-	n.free = append(n.free, uint32(i))
-	from, to := &n.sites[f.from], &n.sites[f.to]
-	if from.cuts != f.fromCuts || to.cuts != f.toCuts {
-		n.kinds[f.kind].dropped++
-		return
-	}
-	n.loop.Call(f.h, f.arg)
-}
-
 // Backlog returns the time until the last message in flight is due to arrive. Under Config.FastRetransmit,
 // a lost message counts as arriving after its next timeout.
 func (n *Net) Backlog() time.Duration { return max(n.latest.Sub(n.loop.Now()), 0) }
-
-// InFlight returns the number of messages in flight, including those that will be dropped because a site
-// was cut off.
-//
-// REQUIRES: Config.NeverCut is false.
-func (n *Net) InFlight() int { return len(n.flights) - len(n.free) }
-
-// Cut disconnects s. The messages in flight to or from it are lost, as are all that are sent until Heal is
-// called. Cutting a disconnected site has no effect.
-func (n *Net) Cut(s Site) {
-	if n.cfg.NeverCut {
-		panic(fmt.Sprintf("netsim: site %d is cut off at %v, in a network configured with NeverCut", s, n.loop.Now()))
-	}
-	if st := &n.sites[s]; !st.cut {
-		st.cut = true
-		st.cuts++
-	}
-}
-
-// Heal connects s again.
-func (n *Net) Heal(s Site) { n.sites[s].cut = false }
-
-// IsCut reports whether s is cut off.
-func (n *Net) IsCut(s Site) bool { return n.sites[s].cut }
 
 // KindStats counts the messages of one kind in a window. A message is counted when it is sent, and in
 // Dropped when it is lost.
@@ -470,8 +389,7 @@ type KindStats struct {
 	Name     string
 	Messages uint64
 	Bytes    int64
-	// Dropped counts the messages that never arrived, because a site was cut off or all retransmissions
-	// were lost.
+	// Dropped counts the messages that never arrived, because all retransmissions were lost.
 	Dropped uint64
 	// Retransmissions counts the repeated transmissions of lost messages.
 	Retransmissions uint64
@@ -527,7 +445,7 @@ func (n *Net) ZoneBytes() [][]int64 {
 		bytes[z] = make([]int64, len(bytes))
 	}
 	for i := range n.links {
-		bytes[n.cfg.Sites[i/len(n.sites)]][n.cfg.Sites[i%len(n.sites)]] += n.links[i].bytes
+		bytes[n.cfg.Sites[i/len(n.cfg.Sites)]][n.cfg.Sites[i%len(n.cfg.Sites)]] += n.links[i].bytes
 	}
 	return bytes
 }

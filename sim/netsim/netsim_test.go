@@ -77,8 +77,8 @@ func TestLatencyByZone(t *testing.T) {
 			t.Errorf("arrived at %v, want %v as Send said", a.at, event.Time(a.arg))
 		}
 	}
-	if len(r.got) != 4 || r.net.InFlight() != 0 {
-		t.Errorf("%d arrivals, %d in flight; want 4 and none", len(r.got), r.net.InFlight())
+	if len(r.got) != 4 {
+		t.Errorf("%d arrivals, want 4", len(r.got))
 	}
 }
 
@@ -220,63 +220,6 @@ func TestLossGivesUp(t *testing.T) {
 	if got := r.net.Stats().Total(); got.Dropped != dropped || dropped < 800 || dropped > 900 || len(r.got) != 1000-int(dropped) {
 		t.Errorf("%d dropped, counted %+v, %d arrived; want about 851 and the rest", dropped, got, len(r.got))
 	}
-}
-
-func TestCut(t *testing.T) {
-	r := newRig(t, 1, plain())
-	r.send(0, 2, 5, 1, false) // in flight to site 2 when it is cut off
-	r.send(2, 0, 5, 2, false) // in flight from site 2
-	r.send(0, 1, 5, 3, false) // not affected
-	r.loop.RunUntil(500_000)
-	r.net.Cut(2)
-	r.net.Cut(2)
-	if !r.net.IsCut(2) || r.net.IsCut(1) {
-		t.Error("want site 2 cut off, and no other")
-	}
-	for _, m := range [][2]netsim.Site{{0, 2}, {2, 0}, {2, 2}} {
-		if got := r.send(m[0], m[1], 5, 4, false); got != event.Never {
-			t.Errorf("a message from %d to %d would arrive at %v, want never", m[0], m[1], got)
-		}
-	}
-	r.loop.RunUntil(600_000)
-	// The messages are lost even though the site is reconnected before they would arrive.
-	r.net.Heal(2)
-	if at := r.send(0, 2, 5, 5, false); at != 1_600_000 {
-		t.Errorf("arrives at %v, want 1.6ms", at)
-	}
-	r.loop.Run()
-	want := []arrival{{100_000, 3}, {1_600_000, 5}}
-	if !slices.Equal(r.got, want) {
-		t.Errorf("got %v, want %v", r.got, want)
-	}
-	if got := r.net.Stats().Kinds[msgRead]; got.Messages != 7 || got.Bytes != 35 || got.Dropped != 5 || got.Name != "read" {
-		t.Errorf("counted %+v, want 7 messages, 35 bytes, 5 dropped", got)
-	}
-}
-
-// NeverCut does not change the times or the order of arrivals, and makes Cut panic.
-func TestNeverCut(t *testing.T) {
-	play := func(never bool) []arrival {
-		cfg := plain()
-		cfg.NeverCut, cfg.Loss = never, 0.1
-		r := newRig(t, 7, cfg)
-		for i := range uint64(500) {
-			r.send(netsim.Site(i%3), netsim.Site((i+1)%3), int(i), i, i%2 == 0)
-		}
-		r.loop.Run()
-		return r.got
-	}
-	if a, b := play(false), play(true); !slices.Equal(a, b) {
-		t.Errorf("%v, without the record %v", a, b)
-	}
-	cfg := plain()
-	cfg.NeverCut = true
-	defer func() {
-		if recover() == nil {
-			t.Error("a cut was taken")
-		}
-	}()
-	newRig(t, 7, cfg).net.Cut(1)
 }
 
 func TestStatsWindow(t *testing.T) {

@@ -65,7 +65,7 @@ func benchNetwork(kinds []string) netsim.Config {
 	short := rng.Constant(hopLatency)
 	return netsim.Config{
 		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
-		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: kinds, NeverCut: true,
+		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: kinds,
 	}
 }
 
