@@ -140,6 +140,7 @@ import "embed"
 //go:embed internal/render/frame/*[^_]????.go internal/render/frame/*[^t].go internal/render/frame/frame.css internal/render/frame/frame.html internal/render/frame/frame.js
 //go:embed internal/render/label/*[^_]????.go internal/render/label/*[^t].go
 //go:embed internal/render/namedrows/*[^_]????.go internal/render/namedrows/*[^t].go
+//go:embed internal/render/overview/*[^_]????.go internal/render/overview/*[^t].go
 //go:embed internal/render/plot/*[^_]????.go internal/render/plot/*[^t].go
 //go:embed internal/render/prose/*[^_]????.go internal/render/prose/*[^t].go
 //go:embed internal/render/ranktext/*[^_]????.go internal/render/ranktext/*[^t].go

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 )
@@ -15,7 +16,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 		return func(_, a *Result) { a.Spec = fake.Executed("a", 1, result.Execution{}, setting, value).Spec }
 	}
 	classes := func(r *Result, long uint64) {
-		r.Classes = []Class{{Name: "short", Committed: r.Committed - long}, {Name: "long", Committed: long}}
+		r.Classes = []result.Class{{Name: "short", Committed: r.Committed - long}, {Name: "long", Committed: long}}
 	}
 	for name, c := range map[string]struct {
 		change func(none, a *Result)
@@ -48,7 +49,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 		if err := WriteTable(&details, results, 200); err != nil {
 			t.Fatal(err)
 		}
-		text, o := summaryLine(t, results...), NewOverview(results)
+		text, o := summaryLine(t, results...), overview.New(results)
 		if strings.Contains(text, runset.UpperBoundSuffix) != (c.want == "") {
 			t.Errorf("%s: wrong label in %s", name, text)
 		}

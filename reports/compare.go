@@ -2,10 +2,8 @@ package reports
 
 import (
 	"io"
-	"time"
 
 	"interleave/internal/analysis/regress"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/render/changes"
 )
 
@@ -35,45 +33,17 @@ func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	if err != nil {
 		return nil, err
 	}
-	return changesOf(report), nil
-}
-
-func changesOf(report *regress.Report) *Changes {
 	return &Changes{
 		Same: report.Same, Different: report.Different, Worse: report.Worse(),
 		Unjudged: report.Unjudged, Inconclusive: report.Inconclusive(), report: *report,
-	}
+	}, nil
 }
-
-// AddSpeed adds the speed of the programs that produced the results, and the command that measures it
-// again.
-func (c *Changes) AddSpeed(s Speed, command string) {
-	c.report.AddSpeed(regress.Speed(s), command)
-	c.Worse = c.Worse || c.report.Worse()
-}
-
-// Comparable reports whether a change can count as a regression. It returns false if the two sides come from
-// versions whose cost models or defaults differ.
-func (c *Changes) Comparable() bool { return c.report.Comparable() }
 
 func (c *Changes) plain() changes.View { return changes.ForCompare(&c.report, io.Discard, Width) }
 
 // Text returns the comparison in lines of width columns.
 func (c *Changes) Text(width int) string {
 	return changes.ForCompare(&c.report, io.Discard, width).Text()
-}
-
-// WriteText writes Text to w.
-func (c *Changes) WriteText(w io.Writer, width int) error {
-	_, err := io.WriteString(w, changes.ForCompare(&c.report, w, width).Text())
-	return err
-}
-
-// WriteSummary is like WriteText, but shows only the largest changes if the text does not fit one screen.
-// It is part of the simulator's implementation.
-func (c *Changes) WriteSummary(w io.Writer, width int) error {
-	_, err := io.WriteString(w, changes.ForCompare(&c.report, w, width).Summary())
-	return err
 }
 
 // Findings returns a line for each regression, failure and missing run.
@@ -87,14 +57,6 @@ func (c *Changes) Unconfirmed() []string { return c.plain().UnconfirmedLines() }
 // old and new value. It is "" if there are none.
 func (c *Changes) ChangedSettings() string { return changes.Settings(&c.report) }
 
-// Settings returns the arguments of simulate run that repeat the first finding, or "" if there is none.
-func (c *Changes) Settings() string {
-	if c.report.Findings == nil {
-		return ""
-	}
-	return runset.Arguments(c.report.Findings[0].Command)
-}
-
 // Markdown returns the comparison as a comment on a pull request.
 func (c *Changes) Markdown() string { return c.plain().Markdown() }
 
@@ -104,33 +66,3 @@ func (c *Changes) Markdown() string { return c.plain().Markdown() }
 func (c *Changes) JUnit(exact bool) (string, error) {
 	return c.plain().JUnit(exact)
 }
-
-// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
-// of a spec. Each new configuration is compared with the old one that differs from it in the
-// fewest settings, and no run counts as missing. Each side must have a result.
-func CompareNearest(old, new []*Result, tolerance float64) *Changes {
-	return changesOf(regress.CompareNearest(old, new, regress.Uniform(tolerance)))
-}
-
-// Speed compares the CPU time that two programs take for the same runs. Old and New are the median times. Factor
-// is the ratio of new to old time, estimated from pairs of processes; Pairs is the number of pairs. Low and High
-// are the 99% confidence interval of Factor or, with few pairs, its range. Same says that the runs had equal
-// digests. Events is the ratio of the new to the old number of events, or 0 if that is unknown.
-type Speed regress.Speed
-
-// NewSpeed compares the CPU times of one or more pairs of processes. The two processes of a pair must have run at
-// the same time, so that other load on the machine affects both. oldResults and newResults are the results of one
-// such pair.
-func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed {
-	return Speed(regress.MeasureSpeed(old, new, oldResults, newResults))
-}
-
-// Slower reports whether the new program is significantly slower, by at least 10%.
-func (s *Speed) Slower() bool { return (*regress.Speed)(s).Slower() }
-
-// Collapsed reports whether the new program is so much slower that there is no need to time more pairs of
-// processes.
-func (s *Speed) Collapsed() bool { return (*regress.Speed)(s).Collapsed() }
-
-// String describes the change in speed.
-func (s *Speed) String() string { return changes.Speed((*regress.Speed)(s)) }

@@ -16,6 +16,7 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/render/answer"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/summary"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/internal/testutil/fake"
@@ -209,7 +210,7 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 			layouts[layout] += len(marks)
 			problem := cmp.Or(
 				disagreement(overview.Answer, marks, cells), pageDisagreement(by, results, marks),
-				missingCrossover(rank.Compare(by.by, results).Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
+				missingCrossover(by.NewOverview(results).View.Comparison.Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
 				unqualifiedLead(marks, overview), unnamedWeaker(overview, cells),
 			)
 			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
@@ -229,8 +230,8 @@ func TestConclusionsAgreeWithMarks(t *testing.T) {
 }
 
 // pageDisagreement compares the leaders in the map and the table of the HTML report with those that the terminal marks.
-func pageDisagreement(by Ranking, results []*Result, marks map[cell]string) string {
-	view := by.view(results)
+func pageDisagreement(by overview.Ranking, results []*Result, marks map[cell]string) string {
+	view := by.ChartOverview(results).View
 	a := summary.Answer(view, nil)
 	var shown [][]string
 	if a.Mapped {
@@ -262,22 +263,22 @@ func pageDisagreement(by Ranking, results []*Result, marks map[cell]string) stri
 }
 
 // validEntries returns the entries of a configuration whose runs have not failed.
-func validEntries(o *Overview, at cell) (all []Entry) {
+func validEntries(o *overview.Overview, at cell) (all []overview.Entry) {
 	for _, s := range o.Scenes {
 		if r := s.Entries[0].Runs[0]; r.Setting("ops") == strconv.Itoa(at[0]) && r.Setting("keys") == strconv.Itoa(at[1]) {
 			all = slices.Clone(s.Entries)
 		}
 	}
-	return slices.DeleteFunc(all, func(e Entry) bool {
+	return slices.DeleteFunc(all, func(e overview.Entry) bool {
 		return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Verdict.Failed() })
 	})
 }
 
 // undeservedMark looks for a marked protocol that is invalid, or not clearly better than a stable one at its level.
-func undeservedMark(marks map[cell]string, o *Overview) string {
+func undeservedMark(marks map[cell]string, o *overview.Overview) string {
 	m := o.Ranking.Metric()
 	for at, name := range marks { // order: any such mark fails the test
-		stable := slices.DeleteFunc(validEntries(o, at), func(e Entry) bool {
+		stable := slices.DeleteFunc(validEntries(o, at), func(e overview.Entry) bool {
 			return slices.ContainsFunc(e.Runs, func(r *Result) bool { return r.Unstable() || r.UpperBound() })
 		})
 		if len(stable) == 0 || stable[0].Name != name {
@@ -295,17 +296,17 @@ func undeservedMark(marks map[cell]string, o *Overview) string {
 
 // unqualifiedLead looks for a marked protocol with a worse value than another at its level, in a conclusion that does not
 // say who competes.
-func unqualifiedLead(marks map[cell]string, o *Overview) string {
+func unqualifiedLead(marks map[cell]string, o *overview.Overview) string {
 	if restricted.MatchString(o.Answer[0]) {
 		return ""
 	}
 	better := float64(o.Ranking.Metric().Better)
 	for at, name := range marks { // order: any such mark fails the test
 		entries := validEntries(o, at)
-		if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Name == name }) {
+		if !slices.ContainsFunc(entries, func(e overview.Entry) bool { return e.Name == name }) {
 			return name + " is marked, but has no valid runs"
 		}
-		leader := entries[slices.IndexFunc(entries, func(e Entry) bool { return e.Name == name })]
+		leader := entries[slices.IndexFunc(entries, func(e overview.Entry) bool { return e.Name == name })]
 		for _, e := range entries {
 			if e.Serializable == leader.Serializable && !e.Runs[0].UpperBound() && better*e.Value.Mean > better*leader.Value.Mean {
 				return fmt.Sprintf("%s has a better value than %s at %v", e.Name, name, at)
@@ -316,10 +317,10 @@ func unqualifiedLead(marks map[cell]string, o *Overview) string {
 }
 
 // unnamedWeaker looks for a weaker protocol that ran beside a serializable one, and that the conclusion does not name.
-func unnamedWeaker(o *Overview, cells []cell) string {
+func unnamedWeaker(o *overview.Overview, cells []cell) string {
 	for _, at := range cells {
 		entries := validEntries(o, at)
-		if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Serializable }) {
+		if !slices.ContainsFunc(entries, func(e overview.Entry) bool { return e.Serializable }) {
 			continue
 		}
 		for _, e := range entries {
@@ -332,9 +333,9 @@ func unnamedWeaker(o *Overview, cells []cell) string {
 }
 
 // missingCrossover looks for adjacent values of ops at which different protocols are marked, but no crossover is reported.
-func missingCrossover(crossovers []rank.Crossover, marks map[cell]string, o *Overview) string {
+func missingCrossover(crossovers []rank.Crossover, marks map[cell]string, o *overview.Overview) string {
 	passed := func(name string, at cell) bool {
-		return slices.ContainsFunc(validEntries(o, at), func(e Entry) bool { return e.Name == name })
+		return slices.ContainsFunc(validEntries(o, at), func(e overview.Entry) bool { return e.Name == name })
 	}
 	for from, before := range marks { // order: any omission fails the test
 		to := cell{from[0] + 1, from[1]}

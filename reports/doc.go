@@ -1,13 +1,13 @@
-// Package reports is the public interface to results: it reads, ranks, compares and writes them.
+// Package reports is the public interface to results: it reads, compares and writes them.
 //
 // Data flows one way, as typed values. Text is made last, and is not parsed again.
 //
-//	events ──> Collector ──> Result ──> rankings, regression tests ──> text, JSON, CSV, JUnit
+//	events ──> Result ──> rankings, regression tests ──> text, JSON, CSV, JUnit
 //
 // This package has only the entry points. The work is done in these:
 //
 //	reports/result              the types of a result, the table of metrics, result files
-//	internal/analysis/collect   the Collector
+//	internal/analysis/collect   the measurement of a run
 //	internal/analysis/stats     means, confidence intervals and hypothesis tests
 //	internal/analysis/runset    the settings that vary among runs, and means over seeds
 //	internal/analysis/rank      rankings, conclusions, crossovers and the choice among fixes
@@ -17,7 +17,7 @@
 //	internal/render/changes     the report of [Compare]
 //	internal/render/export      JSON, CSV and the benchmark format
 //
-// [Result] and the types of its fields are aliases. To see their fields, run
+// [Result] is an alias. To see its fields and their types, run
 //
 //	go doc interleave/reports/result Result
 //

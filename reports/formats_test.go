@@ -13,7 +13,13 @@ import (
 	"testing/iotest"
 	"time"
 
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/changes"
+	"interleave/internal/render/export"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -36,7 +42,7 @@ func TestCutShort(t *testing.T) {
 				t.Errorf("%s of %d runs:\n%s", name, len(results), text)
 			}
 		}
-		if o := NewOverview(results); len(o.Scenes) != len(results)-1 || len(o.Scenes) > 0 && len(o.Scenes[0].Entries) != 1 || o.Kept {
+		if o := overview.New(results); len(o.Scenes) != len(results)-1 || len(o.Scenes) > 0 && len(o.Scenes[0].Entries) != 1 || o.Kept {
 			t.Errorf("the overview of %d runs has %v", len(results), o.Scenes)
 		}
 	}
@@ -105,8 +111,22 @@ func TestReadJSONRefuses(t *testing.T) {
 	}
 }
 
+func TestCompareNamesRegressionsAndChangedSettings(t *testing.T) {
+	old, new := []*Result{fake.Run("a", 100, 1, "fsync", "1ms")}, []*Result{fake.Run("b", 50, 1, "fsync", "2ms")}
+	c, err := Compare(old, new, 0.05)
+	if err != nil || !c.Worse {
+		t.Fatalf("half the throughput is not worse: %v", err)
+	}
+	if findings := c.Findings(); len(findings) == 0 || !strings.Contains(findings[0], "throughput −50%") {
+		t.Errorf("findings %q, want the loss of throughput first", findings)
+	}
+	if got, want := c.ChangedSettings(), "fsync 1ms → 2ms"; !strings.Contains(got, want) {
+		t.Errorf("changed settings %q, want %q", got, want)
+	}
+}
+
 func TestInconclusiveInEveryFormat(t *testing.T) {
-	outage := func(r *Result, v int64) { fake.AddFault(r, Availability{UnavailableNS: v * 1e6}) }
+	outage := func(r *Result, v int64) { fake.AddFault(r, result.Availability{UnavailableNS: v * 1e6}) }
 	old, new := fake.Seeds("a", outage, 300), fake.Seeds("b", outage, 2400)
 	c, err := Compare(old, new, 0.05)
 	if err != nil {
@@ -135,7 +155,7 @@ func TestInconclusiveInEveryFormat(t *testing.T) {
 // run has no server-side metrics.
 func TestMeasuredBesidePredicted(t *testing.T) {
 	predicted, measured := fake.Point("2pl", `"clients":8`, 1, 100, 1), fake.Point("2pl", `"clients":8`, 1, 90, 1)
-	measured.Measured = &Measurement{System: "PostgreSQL 15"}
+	measured.Measured = &result.Measurement{System: "PostgreSQL 15"}
 	results := []*Result{predicted, measured}
 	if got := entryNames(results); len(got) != 1 || !slices.Equal(got[0], []string{"2pl", "2pl measured"}) {
 		t.Errorf("scenes are %q, want one with 2pl and 2pl measured", got)
@@ -160,10 +180,10 @@ func TestStoredProceduresInDifferencesAndCrossovers(t *testing.T) {
 				fake.Executed("b", rate+noise, result.Execution{Defaults: map[string]string{"logic": "node"}}, "logic", "node", "seed", seed, "clients", clients+1))
 		}
 	}
-	if m := MeansOverSeeds(results)[1]; m.Protocol != "b" || m.Base != "a" || m.Settings["logic"] != "node" {
+	if m := runset.MeansOverSeeds(results)[1]; m.Protocol != "b" || m.Base != "a" || m.Settings["logic"] != "node" {
 		t.Errorf("means of %s with %v are paired with %q, want those of b with logic node paired with a", m.Protocol, m.Settings, m.Base)
 	}
-	if got := (Ranking{}).Crossovers(results); len(got) != 1 || got[0].Protocol != "b" || got[0].Overtaken != "a" {
+	if got := rank.ConfirmedCrossovers(rank.By{}, results); len(got) != 1 || got[0].Protocol != "b" || got[0].Overtaken != "a" {
 		t.Errorf("crossovers %+v, want b to overtake a", got)
 	}
 	if text, want := summaryLine(t, results...), "and b (stored procedures) for clients 2"; !strings.Contains(text, want) {
@@ -189,7 +209,7 @@ func TestPeaksInEveryFormat(t *testing.T) {
 		runs = append(runs, r)
 	}
 	var long, wide, bench, table strings.Builder
-	for _, err := range []error{WriteCSV(&long, runs), WriteWideCSV(&wide, runs), WriteBenchmark(&bench, runs), WriteTable(&table, runs, Width)} {
+	for _, err := range []error{WriteCSV(&long, runs), export.WriteWideCSV(&wide, runs), WriteBenchmark(&bench, runs), WriteTable(&table, runs, Width)} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -226,7 +246,7 @@ func TestForeignReasonsAndCounters(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	by, err := RankResultsBy("stall-time/commit", results)
+	by, err := overview.RankResultsBy("stall-time/commit", results)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -246,7 +266,7 @@ func TestForeignReasonsAndCounters(t *testing.T) {
 			t.Errorf("want %q in\n%s", want, &out)
 		}
 	}
-	if _, err := RankBy("counter_stall_time"); err == nil {
+	if _, err := overview.RankBy("counter_stall_time"); err == nil {
 		t.Error("a counter is known without its results")
 	}
 	for name, want := range map[string]string{ // order: independent cases
@@ -263,9 +283,9 @@ func TestForeignReasonsAndCounters(t *testing.T) {
 func TestStandard(t *testing.T) {
 	r := &Result{
 		Spec: json.RawMessage(`{"protocol":"2pl"}`), Verdict: VerdictOK, WindowNS: int64(30 * time.Second), Committed: 901,
-		Classes: []Class{
-			{Name: "order", Committed: 594, RolledBack: 6, GivenUp: 3, Latency: Latency{P90NS: int64(time.Second)}},
-			{Name: "report", Committed: 301, Latency: Latency{P90NS: int64(6 * time.Second)}},
+		Classes: []result.Class{
+			{Name: "order", Committed: 594, RolledBack: 6, GivenUp: 3, Latency: result.Latency{P90NS: int64(time.Second)}},
+			{Name: "report", Committed: 301, Latency: result.Latency{P90NS: int64(6 * time.Second)}},
 		},
 	}
 	r.SetStandard(txnproto.Standard{Counted: 0, Counts: "orders", Limits: []time.Duration{time.Second, 5 * time.Second}})
@@ -290,13 +310,16 @@ func TestStandard(t *testing.T) {
 }
 
 func TestColourDoesNotChangeLayout(t *testing.T) {
-	regressed := CompareNearest([]*Result{fake.Run("a", 100, 1)}, []*Result{fake.Run("b", 50, 1)}, 0.05)
+	regressed := regress.CompareNearest([]*Result{fake.Run("a", 100, 1)}, []*Result{fake.Run("b", 50, 1)}, regress.Uniform(0.05))
 	style := layout.StylerFor(&layout.Styled{})
 	for want, write := range map[string]func(io.Writer) error{
 		style.Wait("lock wait 80%"): func(w io.Writer) error { return WriteAnswer(w, fake.SkewSweep("0", "1"), Width) },
 		style.Good("best 1,500"):    func(w io.Writer) error { return WriteAnswer(w, fake.SkewSweep("0", "0.6", "0.9", "1.2"), Width) },
 		style.Bad("FAILED"):         func(w io.Writer) error { return WriteTable(w, fake.ThreeRuns(), Width) },
-		style.Bad("regression"):     func(w io.Writer) error { return regressed.WriteText(w, Width) },
+		style.Bad("regression"): func(w io.Writer) error {
+			_, err := io.WriteString(w, changes.ForCompare(regressed, w, Width).Text())
+			return err
+		},
 	} {
 		var plain strings.Builder
 		var styled layout.Styled
@@ -309,9 +332,9 @@ func TestColourDoesNotChangeLayout(t *testing.T) {
 	}
 }
 
-func rankedBy(t *testing.T, name string) Ranking {
+func rankedBy(t *testing.T, name string) overview.Ranking {
 	t.Helper()
-	by, err := RankBy(name)
+	by, err := overview.RankBy(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -331,7 +354,7 @@ func summaryLine(t *testing.T, results ...*Result) string {
 }
 
 func entryNames(results []*Result) (scenes [][]string) {
-	for _, s := range NewOverview(results).Scenes {
+	for _, s := range overview.New(results).Scenes {
 		var names []string
 		for _, e := range s.Entries {
 			names = append(names, e.Name)

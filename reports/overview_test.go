@@ -6,9 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
+	"interleave/reports/result"
 	"interleave/txnproto"
 )
 
@@ -25,13 +28,13 @@ func TestDoubtfulFigures(t *testing.T) {
 		}
 		results = append(results, r)
 	}
-	if e := NewOverview(results[:3]).Scenes[0].Entries[0]; e.Unsteady || !e.Throughput.Known() {
+	if e := overview.New(results[:3]).Scenes[0].Entries[0]; e.Unsteady || !e.Throughput.Known() {
 		t.Errorf("one run of three is unsteady, and the entry has unsteady %v, interval %v", e.Unsteady, e.Throughput)
 	}
-	if e := NewOverview(results).Scenes[0].Entries[0]; !e.Unsteady || e.Throughput.Known() || e.P99NS.Known() {
+	if e := overview.New(results).Scenes[0].Entries[0]; !e.Unsteady || e.Throughput.Known() || e.P99NS.Known() {
 		t.Errorf("half the runs are unsteady, and the entry has unsteady %v, intervals %v, %v", e.Unsteady, e.Throughput, e.P99NS)
 	}
-	if m := MeansOverSeeds(results)[0].Figures[0]; m.Mean.Known() {
+	if m := runset.MeansOverSeeds(results)[0].Figures[0]; m.Mean.Known() {
 		t.Errorf("the mean has an interval: %v", m)
 	}
 	var b strings.Builder
@@ -49,11 +52,11 @@ func TestOverviewOfClasses(t *testing.T) {
 	run := func(victim string, seed, starved int, p99 int64) *Result {
 		return &Result{
 			Spec:    fmt.Appendf(nil, `{"protocol":"2pl","param":{"2pl.victim":%q},"seed":%d}`, victim, seed),
-			Verdict: VerdictOK, Isolation: Isolation{Promised: "serializable", Found: "serializable"}, Throughput: 500, Committed: 1000,
-			Latency: Latency{P99NS: 3e8 - p99/10},
-			Classes: []Class{
-				{Name: "short", Committed: 900, Latency: Latency{P99NS: 1e6}},
-				{Name: "long", Committed: 100, Starved: uint64(starved), Latency: Latency{P99NS: p99}},
+			Verdict: VerdictOK, Isolation: result.Isolation{Promised: "serializable", Found: "serializable"}, Throughput: 500, Committed: 1000,
+			Latency: result.Latency{P99NS: 3e8 - p99/10},
+			Classes: []result.Class{
+				{Name: "short", Committed: 900, Latency: result.Latency{P99NS: 1e6}},
+				{Name: "long", Committed: 100, Starved: uint64(starved), Latency: result.Latency{P99NS: p99}},
 			},
 		}
 	}
@@ -61,7 +64,7 @@ func TestOverviewOfClasses(t *testing.T) {
 	for seed := range 3 {
 		all = append(all, run("oldest", seed, 40+seed, 9e8), run("youngest", seed, 4+seed, 2e8), run("spare-hit", seed, 3+seed, 4e8))
 	}
-	o := NewOverview(all)
+	o := overview.New(all)
 	const want = "Under two-phase locking, the values tie in throughput; `victim youngest` and `victim spare-hit` share the lead in starved share of the worst class, " +
 		"but there is too little data to separate them."
 	if got := strings.ReplaceAll(o.Answer[0], layout.NoBreak, " "); got != want {

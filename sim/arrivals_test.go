@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -17,7 +18,7 @@ const farAndNear = onlyLinks + "protocol=2pl replication=none shards=1 ops=1 upd
 
 // wantShares checks that the fraction of all commits that belongs to groups[i] is want[i]. The tolerance is four
 // standard deviations of a binomial distribution.
-func wantShares(t *testing.T, r *reports.Result, groups []reports.Class, want ...float64) {
+func wantShares(t *testing.T, r *reports.Result, groups []result.Class, want ...float64) {
 	t.Helper()
 	mustBeOK(t, r)
 	if len(groups) != len(want) {
@@ -130,7 +131,7 @@ func TestZonesInsertDistinctKeys(t *testing.T) {
 func TestLightLoadUsesAllClocksAndNodes(t *testing.T) {
 	const settings = "replication=none distribution=uniform ops=4 rate=10 requests=400 "
 	r := runFaulty(t, settings+"protocol=to timestamps=clock clock-skew=5ms")
-	var quarters []reports.Class
+	var quarters []result.Class
 	for _, g := range r.ClientGroups {
 		quarters = append(quarters, g.Class)
 	}

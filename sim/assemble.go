@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 	"interleave/internal/check/audit"
@@ -18,7 +19,6 @@ import (
 	"interleave/internal/engine/runevent"
 	"interleave/nodes"
 	"interleave/nodes/replication"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -62,7 +62,7 @@ type run struct {
 	cluster    *nodes.Cluster
 	repl       nodes.Replication
 	clients    *client.Clients
-	collector  *reports.Collector
+	collector  *collect.Collector
 	values     *valueDigest
 	stamping   client.Stamping
 	recorder   *recording.Recorder // nil if the history is neither checked nor written
@@ -78,7 +78,7 @@ type run struct {
 	pilot              *pilot          // nil unless this is a pilot run (see measureUncontended)
 	uncontended        []time.Duration // mean latency with a single client, indexed by class
 	slowestUncontended time.Duration
-	thresholds         []reports.Threshold // of starvation, indexed by class
+	thresholds         []result.Threshold // of starvation, indexed by class
 
 	// The remaining fields are the components that control and observe the run. The method connect initializes them.
 	reporter
@@ -180,7 +180,7 @@ func (r *run) assemble() error {
 		return err
 	}
 	r.stamping = r.newStamping()
-	report := reports.Config{
+	report := collect.Config{
 		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
 		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
 		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
@@ -190,7 +190,7 @@ func (r *run) assemble() error {
 	if c := r.stamping.Clocks; c != nil && r.protocol.Draws != 0 {
 		report.Groups, report.GroupOf = clockGroups(c)
 	}
-	r.collector = reports.NewCollector(report)
+	r.collector = collect.New(report)
 	r.values = newValueDigest(r.workload, r.trace)
 	if s.Check || r.opt.History != nil {
 		if r.recorder, err = r.newRecorder(params); err != nil {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 )
 
@@ -22,7 +23,7 @@ func runFaulty(t *testing.T, settings string) *reports.Result {
 func statuses(r *reports.Result) string {
 	var all []string
 	for _, c := range r.Checks {
-		if c.Status != reports.CheckPassed {
+		if c.Status != result.CheckPassed {
 			all = append(all, c.Name+" "+string(c.Status))
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -100,13 +99,13 @@ func (l *leaderRecorder) allChanges() []leaderChange {
 // availability measures the outages, the failovers and the recovery up to now.
 //
 // REQUIRES: the run has a fault plan.
-func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.Availability {
-	a := &reports.Availability{Faults: []reports.Fault{}, Outages: []reports.Outage{}, Failovers: []reports.Failover{}}
+func (f *faults) availability(now event.Time, lockTimer time.Duration) *result.Availability {
+	a := &result.Availability{Faults: []result.Fault{}, Outages: []result.Outage{}, Failovers: []result.Failover{}}
 	a.ElectionTimeoutNS, a.SurgesOnly = int64(f.timeouts.Election), !f.plan.HasFailures()
 	log := f.injector.Log()
 	for _, applied := range log {
 		name, _, _ := strings.Cut(applied.Fault.String(), "@")
-		a.Faults = append(a.Faults, reports.Fault{Name: name, Targets: applied.Targets, FromNS: int64(applied.Start), ToNS: int64(applied.End)})
+		a.Faults = append(a.Faults, result.Fault{Name: name, Targets: applied.Targets, FromNS: int64(applied.Start), ToNS: int64(applied.End)})
 	}
 	if len(log) == 0 {
 		return a
@@ -120,7 +119,7 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 	d.Timer = lockTimer
 	outages, threshold := service.Outages(d, now)
 	for _, o := range outages {
-		a.Outages = append(a.Outages, reports.Outage{FromNS: int64(o.From.Sub(f.driver.began)), ToNS: int64(o.To.Sub(f.driver.began))})
+		a.Outages = append(a.Outages, result.Outage{FromNS: int64(o.From.Sub(f.driver.began)), ToNS: int64(o.To.Sub(f.driver.began))})
 		a.UnavailableNS += int64(o.Length())
 	}
 	a.MinOutageNS, a.Failovers = int64(threshold), f.leaderChanges(log, false)
@@ -143,7 +142,7 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.
 }
 
 // describeLoss returns the text that a result stores as the cause of its lasting loss.
-func describeLoss(a *reports.Availability, placement string) string {
+func describeLoss(a *result.Availability, placement string) string {
 	if a.Reason == result.DisplacedLeaders {
 		return placement
 	}
@@ -215,8 +214,8 @@ func (l *leaderRecorder) displaced() string {
 // commit, because the old leader may merely have been idle until that fault. If no fault started between that commit
 // and the election, the duration is measured from the commit. For an elected service, the last renewal of its lease
 // takes the place of the last commit.
-func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Failover {
-	all := []reports.Failover{}
+func (f *faults) leaderChanges(log []fault.Record, transfers bool) []result.Failover {
+	all := []result.Failover{}
 	for _, c := range f.leaders.allChanges() {
 		from, elected := c.gap.From.Sub(f.driver.began), c.gap.To.Sub(f.driver.began)
 		if elected <= 0 || c.transfer != transfers {
@@ -228,7 +227,7 @@ func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Fai
 				break
 			}
 		}
-		all = append(all, reports.Failover{
+		all = append(all, result.Failover{
 			Shard: c.of, From: c.from, To: c.to, ElectedNS: int64(elected), DurationNS: int64(elected - max(from, 0)),
 		})
 	}

@@ -14,7 +14,7 @@ import (
 	"interleave/reports/result"
 )
 
-func availabilityOf(t *testing.T, settings string) (*reports.Result, *reports.Availability) {
+func availabilityOf(t *testing.T, settings string) (*reports.Result, *result.Availability) {
 	t.Helper()
 	r := runFaulty(t, "replication=raft "+settings)
 	mustBeOK(t, r)

@@ -134,7 +134,7 @@ func TestUnreachableLeaderIsNoLivelock(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("protocol=2pl param=granularity=table param=lock-timeout=15ms workload=sql clients=8 logic=client "+
 		"think=exp:22ms backoff-max=25ms max-attempts=3 shards=3 replicas=2 placement=range network=exp:1ms cpu-message=0s election-timeout=50ms "+
 		"rpc-timeout=10ms duration=2.242s warmup=0s seed=968339 fault=partition:leader0/clients@1ms")...)[0])
-	progress := r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == result.ProgressCheck })]
+	progress := r.Checks[slices.IndexFunc(r.Checks, func(c result.Check) bool { return c.Name == result.ProgressCheck })]
 	if r.Aborts["lock-timeout"] <= r.Aborts["rpc-timeout"] || r.Verdict == reports.VerdictLivelocked || progress.Reason != result.SkipFaultsPreventProgress {
 		t.Errorf("%s with the aborts %v and the check %+v, want the partition to explain the lack of progress", r.Verdict, r.Aborts, progress)
 	}

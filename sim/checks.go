@@ -64,7 +64,7 @@ func (c *finalChecks) checkState() error {
 		}
 		if c.guarantee == history.NoLevel.String() && !errors.Is(err, workloads.ErrProgram) {
 			iso := &c.report.result.Isolation
-			iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: reports.BrokenInvariant, Count: 1, Cycle: []string{err.Error()}})
+			iso.Anomalies = append(iso.Anomalies, result.Anomaly{Name: result.BrokenInvariant, Count: 1, Cycle: []string{err.Error()}})
 			c.invariantSkipped = skip{result.SkipNoIsolation, "violated, but " + c.spec.Protocol + " guarantees no isolation"}
 			return nil
 		}
@@ -114,7 +114,7 @@ func (r *run) accountable() func() bool {
 // failFindings fails the run for each violation that the audit.Ledger has found.
 func (c *finalChecks) failFindings(f audit.Findings) {
 	for _, check := range checklist.Data(f) {
-		if check.Status == reports.CheckFailed {
+		if check.Status == result.CheckFailed {
 			c.report.fail(check.Verdict, "%s", check.Detail)
 		}
 	}
@@ -128,17 +128,17 @@ type skip struct {
 
 var noFinalState = skip{result.SkipNoFinalState, "the cluster did not reach a final state"}
 
-func (s skip) of(check string) reports.Check {
-	return reports.Check{Name: check, Status: reports.CheckSkipped, Reason: s.reason, Detail: s.detail}
+func (s skip) of(check string) result.Check {
+	return result.Check{Name: check, Status: result.CheckSkipped, Reason: s.reason, Detail: s.detail}
 }
 
 // list adds the outcome of each check to the result. progressSkipped is the reason why the progress check was
 // skipped, or the zero value if that check ran.
 func (c *finalChecks) list(progressSkipped skip) {
 	add := func(name string, skipped skip, verdicts ...reports.Verdict) {
-		check := reports.Check{Name: name, Status: reports.CheckPassed}
+		check := result.Check{Name: name, Status: result.CheckPassed}
 		if i := slices.IndexFunc(verdicts, func(v reports.Verdict) bool { return c.report.failures[v] != "" }); i >= 0 {
-			check.Status, check.Verdict, check.Detail = reports.CheckFailed, verdicts[i], c.report.failures[verdicts[i]]
+			check.Status, check.Verdict, check.Detail = result.CheckFailed, verdicts[i], c.report.failures[verdicts[i]]
 		} else if skipped.reason != "" {
 			check = skipped.of(name)
 		}

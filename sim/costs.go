@@ -12,7 +12,6 @@ import (
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/execmode"
 	"interleave/nodes"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -183,8 +182,8 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 // costCheck returns the outcome of the cost check, which compares the work charged to the devices with lower bounds.
 // A violated bound fails the run. The violation is only a warning if the run uses a protocol or workload from
 // another module, because that code may have been written before the check existed.
-func (c *finalChecks) costCheck() reports.Check {
-	check := reports.Check{Name: result.CostCheck, Status: reports.CheckPassed}
+func (c *finalChecks) costCheck() result.Check {
+	check := result.Check{Name: result.CostCheck, Status: result.CheckPassed}
 	if !c.stateChecked {
 		return noFinalState.of(result.CostCheck)
 	}
@@ -206,7 +205,7 @@ func (c *finalChecks) costCheck() reports.Check {
 		check.Status, check.Detail = result.CheckWarning, strings.Join(violations, "; ")
 		c.report.note(note.Undercharged, note.Args{Protocol: c.spec.Protocol, Detail: strings.Join(names, ", ")})
 	default:
-		check.Status, check.Verdict, check.Detail = reports.CheckFailed, result.VerdictCost, strings.Join(violations, "; ")
+		check.Status, check.Verdict, check.Detail = result.CheckFailed, result.VerdictCost, strings.Join(violations, "; ")
 		c.report.fail(result.VerdictCost, "%s", check.Detail)
 	}
 	return check

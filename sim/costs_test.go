@@ -14,8 +14,8 @@ import (
 	"interleave/txnproto"
 )
 
-func costCheck(r *reports.Result) reports.Check {
-	return r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == result.CostCheck })]
+func costCheck(r *reports.Result) result.Check {
+	return r.Checks[slices.IndexFunc(r.Checks, func(c result.Check) bool { return c.Name == result.CostCheck })]
 }
 
 // The data disks must limit every protocol to about 300 transactions per second. Three disks can transfer 3,000 pages
@@ -105,7 +105,7 @@ func TestUnchargedChecks(t *testing.T) {
 		return runOne(t, specOf(t, "protocol="+protocol, "distribution=uniform", "replication=none", "clients=1", "requests=50")[0])
 	}
 	p := replaceController(t, "2pl-nowait")
-	if r := run(p.Name); r.Verdict != result.VerdictCost || !strings.HasPrefix(r.Why, "row checks: ") || costCheck(r).Status != reports.CheckFailed {
+	if r := run(p.Name); r.Verdict != result.VerdictCost || !strings.HasPrefix(r.Why, "row checks: ") || costCheck(r).Status != result.CheckFailed {
 		t.Errorf("built-in: verdict %s (%s), check %+v", r.Verdict, r.Why, costCheck(r))
 	}
 	p.Avoids = map[txnproto.Cost]string{txnproto.CostCheckCPU: "is lucky"}
@@ -136,7 +136,7 @@ func TestMessagesBehindALostOneAreNotDue(t *testing.T) {
 		classes=reader:1:ops=2-4,read=1;writer:1:ops=1-2,rmw=0.5,update=0.5;mixed:1:ops=2-3,read=0.5,rmw=0.4,read-for-update=0.1
 		clients=1 rate=5 backoff-max=700ms shards=2 replicas=2 rpcs-in-flight=128 network=five-regions region-delay=350ms
 		leaders=washington followers=next loss=0.02 requests=1 warmup=0s seed=6`)...)[0])
-	if check := costCheck(r); check.Status != reports.CheckPassed {
+	if check := costCheck(r); check.Status != result.CheckPassed {
 		t.Errorf("%s: %s", check.Status, check.Detail)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -160,7 +161,7 @@ func TestBrokenProtocolsAreCaught(t *testing.T) {
 
 // Without faults, the median and p99 latency of the quorum model are within 5% of those of hashicorp/raft.
 func TestQuorumIsCalibrated(t *testing.T) {
-	latencies := map[string]reports.Latency{}
+	latencies := map[string]result.Latency{}
 	for _, replication := range []string{"raft", "quorum"} {
 		spec := specOf(t, "protocol=2pl", "replication="+replication, "distribution=uniform", "keys=1000000", "clients=16", "ops=4", "requests=3000")[0]
 		res := runOne(t, spec)

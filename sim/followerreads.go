@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"interleave/nodes"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 )
@@ -37,13 +37,13 @@ func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.
 
 // followerReads returns the statistics of the follower reads in the window, or nil if the run does not use
 // follower reads.
-func (r *run) followerReads() *reports.FollowerReads {
+func (r *run) followerReads() *result.FollowerReads {
 	if r.spec.MaxStaleness() == 0 || r.ledger == nil {
 		return nil
 	}
 	atFollowers, atLeaders, redirected := nodes.FollowerReadsOf(r.cluster)
 	observed := r.ledger.TakeStaleness()
-	return &reports.FollowerReads{
+	return &result.FollowerReads{
 		AtFollowers: atFollowers, AtLeaders: atLeaders, Redirected: redirected,
 		Transactions: observed.Transactions, Stale: observed.Stale,
 		StalenessMeanNS: int64(observed.Sum) / int64(max(observed.Transactions, 1)), StalenessMaxNS: int64(observed.Max),

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -87,7 +88,7 @@ func TestInterruptedReplayIsNotAVerdict(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	res, err := sim.Run(ctx, staleSnapshots(t), sim.Options{Progress: onRestart(cancel)})
-	if !errors.Is(err, sim.ErrInterrupted) || res.Verdict != reports.VerdictCutShort || res.Isolation.Found != reports.Unchecked {
+	if !errors.Is(err, sim.ErrInterrupted) || res.Verdict != reports.VerdictCutShort || res.Isolation.Found != result.Unchecked {
 		t.Errorf("error %v, verdict %s, found %s", err, res.Verdict, res.Isolation.Found)
 	}
 }

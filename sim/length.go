@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/engine/clienthook"
-	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -25,7 +25,7 @@ type runLength struct {
 	window      *window
 	stats       *requestStats
 	clients     *client.Clients
-	collector   *reports.Collector
+	collector   *collect.Collector
 	uncontended []time.Duration // mean latency with a single client, indexed by class
 
 	step  steady.Step

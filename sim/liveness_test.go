@@ -64,9 +64,9 @@ func TestProgressUnderUnhealedFaults(t *testing.T) {
 		"fault=partition:leader0/clients@100ms":                       "not required, since the clients are cut off from n1, which can lead s1",
 	} {
 		r := runFaulty(t, fastTimeouts+"protocol=2pl clients=3 ops=2 think=10ms duration=600ms "+settings)
-		want := reports.Check{Name: "progress", Status: reports.CheckPassed}
+		want := result.Check{Name: "progress", Status: result.CheckPassed}
 		if skipped != "" {
-			want.Status, want.Reason, want.Detail = reports.CheckSkipped, result.SkipFaultsPreventProgress, skipped
+			want.Status, want.Reason, want.Detail = result.CheckSkipped, result.SkipFaultsPreventProgress, skipped
 		}
 		if got := r.Checks[len(r.Checks)-1]; got != want {
 			t.Errorf("%s: %+v; %s", settings, got, r.Why)
@@ -173,7 +173,7 @@ func TestRepeatedRequestsDoNotStarveTheChannel(t *testing.T) {
 			"election-timeout=200ms rpc-timeout=200ms duration=1s warmup=0s seed=59534",
 	} {
 		r := runOne(t, specOf(t, strings.Fields("protocol=calvin "+settings)...)[0])
-		passed := slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Name == "progress" && c.Status == reports.CheckPassed })
+		passed := slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Name == "progress" && c.Status == result.CheckPassed })
 		if r.Verdict != reports.VerdictOK || !passed {
 			t.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)
 		}

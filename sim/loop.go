@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -227,7 +227,7 @@ func (r *run) reportFinalState() {
 	r.noteWorkload()
 	if w, ok := r.workload.(sqlWorkload); ok {
 		for _, a := range w.AccessPaths() {
-			r.result.AccessPaths = append(r.result.AccessPaths, reports.AccessPath(a))
+			r.result.AccessPaths = append(r.result.AccessPaths, result.AccessPath(a))
 		}
 	}
 	// The digest also covers the attempts and the writes that completed during the drain.

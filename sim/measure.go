@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/engine/execmode"
 	"interleave/nodes"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/recording"
@@ -48,8 +48,8 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 {
 		res.Laws = append(res.Laws, r.window.clientsLaw(&r.spec, time.Duration(res.WindowNS)))
 	}
-	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
-	res.Isolation = reports.Isolation{Promised: r.guarantee, Found: reports.Unchecked, Anomalies: []reports.Anomaly{}}
+	res.Laws = append(res.Laws, result.UtilisationLaw(busy, work))
+	res.Isolation = result.Isolation{Promised: r.guarantee, Found: result.Unchecked, Anomalies: []result.Anomaly{}}
 	if w, ok := r.workload.(sqlWorkload); ok {
 		res.Isolation.Promised = recording.Weakest(r.checkedProtocol(), r.params, w.Levels())
 	}
@@ -68,17 +68,17 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 // the nodes. A client cannot tell whether its own pending operation is blocked, so the blocked time is an estimate. It
 // is the time for which the operation has been pending, multiplied by the fraction of all pending operations that are
 // blocked.
-func openRecords(open []client.OpenRequest, waiting int, isDead func(txnproto.ClientID) bool) []reports.Open {
+func openRecords(open []client.OpenRequest, waiting int, isDead func(txnproto.ClientID) bool) []collect.Open {
 	pending := 0
 	for i := range open {
 		if open[i].Pending > 0 {
 			pending++
 		}
 	}
-	records := make([]reports.Open, 0, len(open))
+	records := make([]collect.Open, 0, len(open))
 	for i := range open {
 		o := &open[i]
-		records = append(records, reports.Open{
+		records = append(records, collect.Open{
 			Request: o.Request, Client: o.Client, Class: o.Class, Attempts: o.Attempt, Arrival: o.Arrival, Reason: o.Reason,
 			Blocked: o.Blocked + o.Pending/time.Duration(max(pending, 1))*time.Duration(min(waiting, pending)), Restarting: o.Restarting,
 			ClientDead: isDead(o.Client),
@@ -88,11 +88,11 @@ func openRecords(open []client.OpenRequest, waiting int, isDead func(txnproto.Cl
 }
 
 // resources returns the use of CPUs, disks, network and logs during the window.
-func (r *run) resources() reports.Resources {
-	res := reports.Resources{Stations: []reports.Station{}, Messages: []reports.Traffic{}}
+func (r *run) resources() result.Resources {
+	res := result.Resources{Stations: []result.Station{}, Messages: []result.Traffic{}}
 	for _, p := range nodes.CPUPools(r.cluster) {
 		work, cpu := p.Work(), p.CPU.Stats()
-		res.Stations = append(res.Stations, reports.Station{
+		res.Stations = append(res.Stations, result.Station{
 			Name: r.poolName(p) + " cpu", Kind: result.StationCPU, Utilisation: cpu.Utilization(),
 			Useful:    usefulPart(usefulCPU(&work), cpu.Window*time.Duration(cpu.Servers), cpu.Utilization()),
 			QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue, Use: cpuUse(&work, cpu),
@@ -108,7 +108,7 @@ func (r *run) resources() reports.Resources {
 		if k.Messages == 0 {
 			continue
 		}
-		res.Messages = append(res.Messages, reports.Traffic{Kind: k.Name, Count: k.Messages, Bytes: uint64(k.Bytes)})
+		res.Messages = append(res.Messages, result.Traffic{Kind: k.Name, Count: k.Messages, Bytes: uint64(k.Bytes)})
 		res.MessageCount += k.Messages
 		res.MessageBytes += uint64(k.Bytes)
 	}
@@ -127,9 +127,9 @@ func (r *run) poolName(p *nodes.CPUPool) string {
 }
 
 // addDisks adds the statistics of a node's log disk and data disks to res.
-func (r *run) addDisks(res *reports.Resources, id txnproto.NodeID) {
+func (r *run) addDisks(res *result.Resources, id txnproto.NodeID) {
 	work, disk := &nodes.ServerOf(r.cluster, id).Work, r.cluster.Disk(id).Stats()
-	res.Stations = append(res.Stations, reports.Station{
+	res.Stations = append(res.Stations, result.Station{
 		Name: id.String() + " disk", Kind: result.StationLogDisk, Utilisation: disk.Utilization(),
 		Useful:    usefulPart(work.UsefulDisk, disk.Window, disk.Utilization()),
 		QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
@@ -137,7 +137,7 @@ func (r *run) addDisks(res *reports.Resources, id txnproto.NodeID) {
 	res.Fsyncs += disk.Syncs
 	for i, d := range r.cluster.DataDisks(id) {
 		s := d.Stats()
-		res.Stations = append(res.Stations, reports.Station{
+		res.Stations = append(res.Stations, result.Station{
 			Name: id.String() + " data disk " + strconv.Itoa(i+1), Kind: result.StationDataDisk, Utilisation: s.Utilization(),
 			Useful:    usefulPart(work.UsefulPages, s.Window*time.Duration(r.spec.DataDisks), s.Utilization()),
 			QueueMean: s.MeanQueue(), QueueMax: s.MaxQueue,
@@ -159,7 +159,7 @@ func share(part, whole time.Duration) float64 {
 }
 
 // addLatches adds the use of the rows' latches, if the run has any.
-func (r *run) addLatches(res *reports.Resources) {
+func (r *run) addLatches(res *result.Resources) {
 	if r.cluster.Config().Latch == 0 {
 		return
 	}

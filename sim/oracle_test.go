@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 const failingOracle = "timestamps=oracle think=10ms duration=700ms election-timeout=100ms rpc-timeout=20ms "
@@ -52,7 +52,7 @@ func TestProgressNeedsServicesAtExecutingNodes(t *testing.T) {
 	} {
 		r := runSettings(t, settings+more)
 		mustBeOK(t, r)
-		if !slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Name == "progress" && string(c.Status) == want }) {
+		if !slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Name == "progress" && string(c.Status) == want }) {
 			t.Errorf("%s: checks %v, want progress %s", more, r.Checks, want)
 		}
 	}

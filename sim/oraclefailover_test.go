@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 const (
@@ -17,12 +18,12 @@ const (
 		"network=rtt:a=0.1/1/1;b=1/0.1/1;c=1/1/0.1 "
 )
 
-func oracleFailovers(r *reports.Result) []reports.Failover {
-	return slices.DeleteFunc(slices.Clone(r.Availability.Failovers), func(f reports.Failover) bool { return f.Shard != "oracle" })
+func oracleFailovers(r *reports.Result) []result.Failover {
+	return slices.DeleteFunc(slices.Clone(r.Availability.Failovers), func(f result.Failover) bool { return f.Shard != "oracle" })
 }
 
 func progressStatus(r *reports.Result) string {
-	return string(r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == "progress" })].Status)
+	return string(r.Checks[slices.IndexFunc(r.Checks, func(c result.Check) bool { return c.Name == "progress" })].Status)
 }
 
 // After a zone crashes, percolator must recover as fast as cockroach, although it also loses its timestamp oracle.
@@ -92,7 +93,7 @@ func TestOracleNeedsMajority(t *testing.T) {
 		r := runSettings(t, withStandbys+"protocol=to "+settings)
 		mustBeOK(t, r)
 		const probe = int64(800 * time.Millisecond)
-		if out := slices.ContainsFunc(r.Availability.Outages, func(o reports.Outage) bool { return o.FromNS < probe && probe < o.ToNS }); out == wantService {
+		if out := slices.ContainsFunc(r.Availability.Outages, func(o result.Outage) bool { return o.FromNS < probe && probe < o.ToNS }); out == wantService {
 			t.Errorf("%s: outages %+v, want service at 800 ms: %v", settings, r.Availability.Outages, wantService)
 		}
 	}

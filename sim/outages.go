@@ -3,8 +3,8 @@ package sim
 import (
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/engine/fault"
-	"interleave/reports"
 	"interleave/sim/event"
 )
 
@@ -12,7 +12,7 @@ import (
 // example, but the protocol does not prefer them, so they cause no starvation.
 type outages struct {
 	loop        *event.Loop
-	collector   *reports.Collector
+	collector   *collect.Collector
 	uncontended time.Duration // of the slowest class
 	retryTime   time.Duration // how long a request that was held up may take to try again
 	faulted     bool          // a fault has started; until then, a timeout is only a sign of load

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // inMemory executes a run on one many-core server without a network or a log, like the testbeds of the Polaris and
@@ -58,8 +59,8 @@ func TestBambooRollsBackExposedWrites(t *testing.T) {
 func TestNoneIsAnUpperBound(t *testing.T) {
 	const bank = "workload=bank distribution=uniform keys=40 clients=8 retry=immediate warmup=1ms requests=2000 protocol="
 	none, si := inMemory(t, bank+"none"), inMemory(t, bank+"si")
-	for _, name := range []string{"lost-update", reports.BrokenInvariant} {
-		if !slices.ContainsFunc(none.Isolation.Anomalies, func(a reports.Anomaly) bool { return a.Name == name }) {
+	for _, name := range []string{"lost-update", result.BrokenInvariant} {
+		if !slices.ContainsFunc(none.Isolation.Anomalies, func(a result.Anomaly) bool { return a.Name == name }) {
 			t.Errorf("%s is not among the anomalies %v", name, none.Isolation.Anomalies)
 		}
 	}
@@ -72,7 +73,7 @@ func TestNoneIsAnUpperBound(t *testing.T) {
 			t.Errorf("want si alone as the reference: %s", line)
 		}
 	}
-	if text := b.String(); none.Throughput <= si.Throughput || !strings.Contains(text, "none (upper bound)") || !strings.Contains(text, reports.BrokenInvariant) {
+	if text := b.String(); none.Throughput <= si.Throughput || !strings.Contains(text, "none (upper bound)") || !strings.Contains(text, result.BrokenInvariant) {
 		t.Errorf("want none as an upper bound with its anomalies:\n%s", text)
 	}
 }

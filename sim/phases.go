@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/surge"
 	"interleave/internal/engine/clienthook"
 	"interleave/internal/engine/phases"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/workloads"
@@ -20,12 +20,12 @@ type timetable struct {
 	given  spec.Run // the settings with their phases, whereas run.spec has those at the start
 	phases []spec.Phase
 	// thresholds has the starvation thresholds by phase. An entry is nil if those of the run apply.
-	thresholds [][]reports.Threshold
+	thresholds [][]result.Threshold
 }
 
 func newTimetable(s spec.Run) timetable {
 	t := timetable{given: s, phases: s.Phases()}
-	t.thresholds = make([][]reports.Threshold, len(t.phases))
+	t.thresholds = make([][]result.Threshold, len(t.phases))
 	return t
 }
 

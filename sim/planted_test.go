@@ -128,7 +128,7 @@ func failedChecks(t *testing.T, settings string, plant func(*run)) (map[string]b
 	}
 	failed := map[string]bool{}
 	for _, c := range res.Checks {
-		failed[c.Name] = c.Status == reports.CheckFailed
+		failed[c.Name] = c.Status == result.CheckFailed
 	}
 	for _, l := range res.Laws {
 		failed[l.Name] = !l.OK

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
@@ -86,7 +87,7 @@ type progressMonitor struct {
 	report    *reporter
 	clients   *client.Clients
 	cluster   *nodes.Cluster
-	collector *reports.Collector
+	collector *collect.Collector
 	policies  *policies.Set
 
 	slowestUncontended time.Duration

@@ -75,7 +75,7 @@ func TestRetriesInZeroTimeAreALivelock(t *testing.T) {
 func TestDeadClientKeepsItsShareOfAFiniteWorkload(t *testing.T) {
 	for _, replicas := range []string{"1", "3"} {
 		r := runFlags(t, strings.Fields("protocol=si workload=queue keys=30 clients=2 shards=1 think=100ms fault=client-death:c0@500ms duration=30s replicas="+replicas))
-		excused := slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Reason == result.SkipFaultsPreventProgress })
+		excused := slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Reason == result.SkipFaultsPreventProgress })
 		if r.Verdict != reports.VerdictStalled || !excused {
 			t.Errorf("%s replicas: %s, want a stall under which progress is not required: %+v", replicas, r.Verdict, r.Checks)
 		}

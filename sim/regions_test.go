@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -91,7 +92,7 @@ func TestAsynchronousRowsAreMarked(t *testing.T) {
 		results = append(results, runOne(t, run))
 	}
 	var names []string
-	for _, e := range reports.NewOverview(results).Scenes[0].Entries {
+	for _, e := range overview.New(results).Scenes[0].Entries {
 		names = append(names, e.Label)
 	}
 	if got := strings.Join(names, ", "); got != "slog (async), 2pl" {

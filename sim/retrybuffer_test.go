@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/zones"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -17,7 +17,7 @@ import (
 func TestLittlesLawWithRetryBuffer(t *testing.T) {
 	for _, settings := range []string{"retry-buffer=10 think=exp:20us", "retry-buffer=2 keys=4 backoff=2ms timer-slack=50us mpl=4 max-attempts=3"} {
 		r := runInMemory(t, manyAborts+"protocol=2pl-nowait warmup=5ms requests=300 extend=none "+settings)
-		i := slices.IndexFunc(r.Laws, func(l reports.Law) bool { return strings.HasPrefix(l.Name, "clients =") })
+		i := slices.IndexFunc(r.Laws, func(l result.Law) bool { return strings.HasPrefix(l.Name, "clients =") })
 		if i < 0 {
 			t.Fatalf("%s: Little's law is not among %+v", settings, r.Laws)
 		}

@@ -156,10 +156,10 @@ func (r *run) removeData() error {
 }
 
 // wall returns the real time and memory that the run took.
-func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
+func (r *run) wall(elapsed, check time.Duration, heap uint64) *result.Wall {
 	// A short run can end within one tick of a coarse clock, and JSON cannot hold an infinite rate.
 	elapsed = max(elapsed, 1)
-	return &reports.Wall{
+	return &result.Wall{
 		ElapsedNS:  elapsed.Nanoseconds(),
 		RequestsPS: float64(r.clients.Ended()) / elapsed.Seconds(),
 		EntriesPS:  float64(r.result.Resources.LogEntries) / elapsed.Seconds(),

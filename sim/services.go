@@ -7,7 +7,6 @@ import (
 	"interleave/internal/engine/fault"
 	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/netsim"
 	"interleave/txnproto/commit"
@@ -113,18 +112,18 @@ func namesBySite(services []servicenode.Machine) (names []string) {
 
 // addServices adds the statistics of the services' CPUs to res. It also adds the statistics of each service's disk
 // that was used.
-func addServices(res *reports.Resources, cluster *nodes.Cluster) {
+func addServices(res *result.Resources, cluster *nodes.Cluster) {
 	for i, s := range cluster.Services() {
 		cpu, disk, work := s.CPU().Stats(), s.Disk().Stats(), nodes.ServiceWork(cluster, i)
 		name, kind := s.Name()+" cpu", result.StationCPU
 		if s.Name() == fault.Oracle {
-			name, kind = reports.OracleStation, result.StationOracle
+			name, kind = result.OracleStation, result.StationOracle
 		}
-		addServiceStation(res, reports.Station{
+		addServiceStation(res, result.Station{
 			Name: name, Kind: kind, Utilisation: cpu.Utilization(), QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue, Use: cpuUse(&work, cpu),
 		})
 		if res.Fsyncs += disk.Syncs; disk.Syncs > 0 {
-			addServiceStation(res, reports.Station{
+			addServiceStation(res, result.Station{
 				Name: s.Name() + " disk", Kind: result.StationLogDisk, Utilisation: disk.Utilization(), QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
 			})
 		}
@@ -133,9 +132,9 @@ func addServices(res *reports.Resources, cluster *nodes.Cluster) {
 
 // addServiceStation adds a service's station to res. The stations of a service and of its standbys have the same
 // name, and are merged by summing their loads, because only one of the machines is active at a time.
-func addServiceStation(res *reports.Resources, s reports.Station) {
+func addServiceStation(res *result.Resources, s result.Station) {
 	s.Service = true
-	i := slices.IndexFunc(res.Stations, func(first reports.Station) bool { return first.Name == s.Name })
+	i := slices.IndexFunc(res.Stations, func(first result.Station) bool { return first.Name == s.Name })
 	if i < 0 {
 		res.Stations = append(res.Stations, s)
 		return

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/engine/fault"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -168,7 +169,7 @@ func probes() []probe {
 			if after.Setting("full-replication") != "off" { // followers have only inputs, and no rows to compare
 				return before.Digest == after.Digest
 			}
-			return slices.ContainsFunc(after.Checks, func(c reports.Check) bool { return c.Name == "replicas" })
+			return slices.ContainsFunc(after.Checks, func(c result.Check) bool { return c.Name == "replicas" })
 		}}},
 		{"log-writes", "blocking", "async", busy + "fsync=10ms update=1", overlapsWrites},
 		{"rpcs-in-flight", "1", "0", busy + "network=10ms ops=1 update=1", overlapsWrites},

@@ -5,7 +5,6 @@ import (
 
 	"interleave/internal/analysis/diagnosis"
 	"interleave/nodes"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -24,9 +23,9 @@ func (r *run) stageLoads(n txnproto.NodeID) (loads []diagnosis.Thread) {
 }
 
 // stageStations returns a station for each of a node's threads, with a name such as "n1 s1 scheduler".
-func (r *run) stageStations(n txnproto.NodeID) (stations []reports.Station) {
+func (r *run) stageStations(n txnproto.NodeID) (stations []result.Station) {
 	for _, l := range r.stageLoads(n) {
-		stations = append(stations, reports.Station{
+		stations = append(stations, result.Station{
 			Name: n.String() + " " + l.Shard.String() + " " + l.Stage.Name, Kind: result.StationStage,
 			Utilisation: l.Utilization(), QueueMean: l.MeanQueue(), QueueMax: l.MaxQueue,
 		})

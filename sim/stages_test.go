@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
@@ -63,7 +62,7 @@ func TestStageUtilization(t *testing.T) {
 	r := runOne(t, specOf(t, append(settings, "cpu-sequence="+sequence.String(), "cpu-schedule="+schedule.String())...)[0])
 	mustBeOK(t, r)
 	for name, each := range map[string]time.Duration{"n1 s1 sequencer": sequence, "n1 s1 scheduler": schedule, "n1 cpu": (sequence + schedule) / 2} {
-		i := slices.IndexFunc(r.Resources.Stations, func(s reports.Station) bool { return s.Name == name })
+		i := slices.IndexFunc(r.Resources.Stations, func(s result.Station) bool { return s.Name == name })
 		if i < 0 {
 			t.Fatalf("no station %s in %v", name, r.Resources.Stations)
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 )
 
@@ -20,7 +21,7 @@ func init() {
 func TestFreshReadsAreChecked(t *testing.T) {
 	for timestamps, want := range map[string]reports.Verdict{"counter": reports.VerdictOK, "clock clock-skew=15ms": reports.VerdictStaleRead} {
 		r := runFaulty(t, "protocol=broken-fresh-si distribution=uniform keys=100 ops=2 read=0.7 update=0.2 scan=0.1 clients=16 requests=200 warmup=0s replication=quorum timestamps="+timestamps)
-		if r.Verdict != want || !slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Name == "staleness" }) {
+		if r.Verdict != want || !slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Name == "staleness" }) {
 			t.Errorf("timestamps %s: %s: %s; checks %v", timestamps, r.Verdict, r.Why, r.Checks)
 		}
 	}

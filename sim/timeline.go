@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"interleave/reports"
+	"interleave/internal/analysis/collect"
 	"interleave/reports/timeline"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -13,7 +13,7 @@ import (
 // timelineObserver forwards each event to both the collector and the timeline recorder. A run without a timeline
 // uses the collector directly.
 type timelineObserver struct {
-	*reports.Collector
+	*collect.Collector
 	timeline *timeline.Recorder
 	loop     *event.Loop
 }

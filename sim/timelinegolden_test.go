@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -59,7 +60,7 @@ func TestTimelineGolden(t *testing.T) {
 				out.WriteString(m[1] + "\n")
 			}
 		case "clients":
-			plan := timeline.NewPlan(reports.NewOverview([]*reports.Result{recordTimeline(t, d.Input, &timeline.Worst{})}))
+			plan := timeline.NewPlan(overview.New([]*reports.Result{recordTimeline(t, d.Input, &timeline.Worst{})}))
 			stretch := plan.Stretch()
 			recordTimeline(t, d.Input, stretch)
 			picture := plan.Picture([]*timeline.Stretch{stretch})

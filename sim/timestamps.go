@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/analysis/collect"
 	"interleave/nodes"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/clock"
 	"interleave/sim/netsim"
 	"interleave/txnproto/client"
@@ -29,12 +30,12 @@ func (r *run) newStamping() client.Stamping {
 
 // clockGroups divides the clients into quartiles by their initial clock offset. With fewer than four clients, each
 // client is a group of its own. clockGroups returns nil if the clocks have no skew.
-func clockGroups(c *clock.Clocks) (ranges []reports.ClockRange, groupOf []uint8) {
+func clockGroups(c *clock.Clocks) (ranges []collect.ClockRange, groupOf []uint8) {
 	n := c.Len()
 	if c.Bound() == 0 {
 		return nil, nil
 	}
-	groups := min(n, reports.ClientQuarters)
+	groups := min(n, result.ClientQuarters)
 	order := make([]int, n)
 	for i := range order {
 		order[i] = i
@@ -46,7 +47,7 @@ func clockGroups(c *clock.Clocks) (ranges []reports.ClockRange, groupOf []uint8)
 		for _, i := range order[from:to] {
 			groupOf[i] = uint8(g)
 		}
-		ranges = append(ranges, reports.ClockRange{From: c.Offset(order[from], 0), To: c.Offset(order[to-1], 0)})
+		ranges = append(ranges, collect.ClockRange{From: c.Offset(order[from], 0), To: c.Offset(order[to-1], 0)})
 	}
 	return ranges, groupOf
 }

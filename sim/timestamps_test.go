@@ -14,6 +14,7 @@ import (
 	"interleave/internal/course/schedule"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -116,7 +117,7 @@ func TestTimestampsSurviveCrashes(t *testing.T) {
 // therefore give about the same abort rate.
 func TestExactClocksAreNearlyACounter(t *testing.T) {
 	for _, protocol := range suite.Choose(t, []string{"to"}, []string{"to", "2pl-waitdie"}) {
-		var rates []reports.Interval
+		var rates []result.Interval
 		for _, source := range []string{"counter", "clock"} {
 			res := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "keys=1000", "timestamps="+source, "requests=4000")[0])
 			mustBeOK(t, res)
@@ -223,7 +224,7 @@ func TestOracleLatencyOfSingleClient(t *testing.T) {
 				t.Errorf("ways to and from the oracle took %v, want %v ± %v", time.Duration(ways), time.Duration(mean), time.Duration(5*dev))
 			}
 			for _, s := range res.Resources.Stations {
-				if s.Name != reports.OracleStation {
+				if s.Name != result.OracleStation {
 					continue
 				}
 				if want := float64(n) * float64(service) / float64(res.WindowNS); math.Abs(s.Utilisation-want) > 1e-9 {

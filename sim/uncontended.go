@@ -10,7 +10,6 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/engine/execmode"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -190,7 +189,7 @@ func (r *run) measureUncontended() (err error) {
 }
 
 // pilotThresholds returns the uncontended latency and the starvation threshold of each class under s.
-func (r *run) pilotThresholds(s *spec.Run) (uncontended []time.Duration, thresholds []reports.Threshold, err error) {
+func (r *run) pilotThresholds(s *spec.Run) (uncontended []time.Duration, thresholds []result.Threshold, err error) {
 	// The length of the run and its progress checks depend on the uncontended latency, which must include every delay.
 	if uncontended, thresholds, err = r.runPilots(s); err != nil {
 		return nil, nil, err
@@ -212,7 +211,7 @@ func (r *run) pilotThresholds(s *spec.Run) (uncontended []time.Duration, thresho
 }
 
 // runPilots returns the mean latency of each class in the first pilot run of s, and its threshold over all of them.
-func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []reports.Threshold, err error) {
+func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []result.Threshold, err error) {
 	var idle []idleLatency
 	for i, zone := range pilotZones(s) {
 		classes, err := r.idleLatencies(pilotSpec(s, zone), &pilot{samples: pilotSamples})
@@ -280,13 +279,13 @@ func (r *run) runPilot() ([]idleLatency, error) {
 
 // thresholdsOf returns the starvation threshold of each class, which is given unless that is 0. A class without an
 // uncontended latency gets the threshold of the slowest class.
-func thresholdsOf(classes []idleLatency, given time.Duration) (all []reports.Threshold) {
+func thresholdsOf(classes []idleLatency, given time.Duration) (all []result.Threshold) {
 	var highest time.Duration
 	for _, c := range classes {
 		highest = max(highest, c.threshold())
 	}
 	for _, c := range classes {
-		all = append(all, reports.Threshold{UncontendedNS: int64(c.mean), AfterNS: int64(cmp.Or(given, c.threshold(), highest))})
+		all = append(all, result.Threshold{UncontendedNS: int64(c.mean), AfterNS: int64(cmp.Or(given, c.threshold(), highest))})
 	}
 	return all
 }

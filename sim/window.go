@@ -3,9 +3,10 @@ package sim
 import (
 	"time"
 
+	"interleave/internal/analysis/collect"
 	"interleave/internal/check/audit"
 	"interleave/nodes"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"
@@ -16,7 +17,7 @@ type window struct {
 	loop      *event.Loop
 	clients   *client.Clients
 	cluster   *nodes.Cluster
-	collector *reports.Collector
+	collector *collect.Collector
 	ledger    *audit.Ledger // the programs' reads and writes; nil in a pilot run or a replay
 	costs     costMeter
 
@@ -52,9 +53,9 @@ func (w *window) reset() {
 // clientsLaw checks Little's law: at every moment, a client either runs one request or pauses. A request in a retry
 // buffer is open, but occupies no client. The collector derives the open time from the requests' latencies, whereas
 // the clients measure their pauses and their buffers, so the law fails if a request or a client is lost.
-func (w *window) clientsLaw(s *spec.Run, length time.Duration) reports.Law {
+func (w *window) clientsLaw(s *spec.Run, length time.Duration) result.Law {
 	paused, buffered := w.clients.Paused()-w.pausedBefore, w.clients.Buffered()-w.bufferedBefore
-	law := reports.ClientsLaw(s.Clients, length, w.collector.OpenTime()-buffered+paused)
+	law := result.ClientsLaw(s.Clients, length, w.collector.OpenTime()-buffered+paused)
 	if bufferedRetries(s) > 0 {
 		law.Name = "clients = throughput × (latency − time in the retry buffer + idle time)"
 	}

@@ -16,6 +16,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/steady"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"
 )
@@ -84,7 +85,7 @@ func (l *Link) ask(fixed []string) error {
 			return fmt.Errorf("free: %q is not allowed: want setting names, such as protocol,mpl", name)
 		}
 	}
-	if _, err := metric.Goal.Parse(reports.KnownMetrics(), l.Goal); err != nil {
+	if _, err := metric.Goal.Parse(result.KnownMetrics(), l.Goal); err != nil {
 		return fmt.Errorf("goal: %q is not allowed: %w", l.Goal, err)
 	}
 	if n := utf8.RuneCountInString(l.Text); n > weblink.MaxTaskLength {
@@ -189,7 +190,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	if l.Goal == "" {
 		return nil
 	}
-	goal, err := metric.Goal.Parse(reports.KnownMetrics(), l.Goal)
+	goal, err := metric.Goal.Parse(result.KnownMetrics(), l.Goal)
 	required, levelErr := l.requiredLevel()
 	if err = cmp.Or(err, levelErr); err != nil {
 		panic("live: " + err.Error()) // ParseLink has read both

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
 
@@ -30,7 +30,7 @@ func TestIsolationOfARun(t *testing.T) {
 		{"none", "none", history.NoLevel, true, "guarantees no isolation"},
 		{"serializable", "unchecked", history.NoLevel, true, ""},
 	} {
-		got := judgeIsolation(reports.Isolation{Promised: c.promised, Found: c.found}, c.required)
+		got := judgeIsolation(result.Isolation{Promised: c.promised, Found: c.found}, c.required)
 		if got.Allowed != c.allowed || got.Weakness != c.weakness {
 			t.Errorf("%+v: got %+v", c, got)
 		}

@@ -2,7 +2,7 @@ package live
 
 import (
 	"interleave/cmd/internal/webtext"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
 
@@ -14,12 +14,12 @@ type RunIsolation struct {
 	Weakness string `json:"weakness,omitempty"`
 }
 
-func judgeIsolation(r reports.Isolation, required history.Level) RunIsolation {
+func judgeIsolation(r result.Isolation, required history.Level) RunIsolation {
 	if weakness := shortfall(r, required); weakness != "" {
 		return RunIsolation{Weakness: weakness}
 	}
 	// Without the check, a student's own protocol would only have to declare the level.
-	if required != history.NoLevel && r.Found == reports.Unchecked {
+	if required != history.NoLevel && r.Found == result.Unchecked {
 		return RunIsolation{Weakness: "ran without the isolation check"}
 	}
 	return RunIsolation{Allowed: true, Weakness: shortfall(r, history.Serializable)}
@@ -27,7 +27,7 @@ func judgeIsolation(r reports.Isolation, required history.Level) RunIsolation {
 
 // shortfall says how the guarantee or the history of a run is weaker than a level, or returns "" if neither is. A
 // history that happens to have no anomaly does not make up for a weak guarantee.
-func shortfall(r reports.Isolation, level history.Level) string {
+func shortfall(r result.Isolation, level history.Level) string {
 	promised, _ := history.ParseLevel(r.Promised) // An unknown level guarantees nothing.
 	found, err := history.ParseLevel(r.Found)
 	checked := err == nil

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/svgtext"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -141,7 +141,7 @@ func tickLabel(x float64) string {
 		return tickLabel(x/1e3) + " k"
 	}
 	if x >= 1000 {
-		return reports.FormatRate(x)
+		return units.Rate(x)
 	}
 	return strconv.FormatFloat(math.Round(x*1e9)/1e9, 'f', -1, 64)
 }

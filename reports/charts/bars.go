@@ -7,8 +7,8 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -50,7 +50,7 @@ func (s *Set) chart(p *panel, figure []panel, m *measure, width float64, sharesY
 	} else {
 		c.addHeading(m.name)
 	}
-	if anyVariant(func(v *reports.Entry) bool { e, _ := m.estimate(v); return isOpen(e, values) }, p.confs...) {
+	if anyVariant(func(v *overview.Entry) bool { e, _ := m.estimate(v); return isOpen(e, values) }, p.confs...) {
 		c.notes = append(c.notes, arrowNote)
 	}
 	if s.view.Layout.YScale == dimension.Log && !values.Logarithmic {

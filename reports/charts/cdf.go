@@ -11,13 +11,13 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/reports"
+	"interleave/internal/render/overview"
 	"interleave/reports/result"
 )
 
 // distribution has the requests of one class under one protocol, from all seeds together.
 type distribution struct {
-	variant    *reports.Entry
+	variant    *overview.Entry
 	latencies  percentile.Histogram // of the committed requests
 	unfinished percentile.Histogram // the ages of the requests in progress at the end
 	maxLatency int64
@@ -26,7 +26,7 @@ type distribution struct {
 	ended      uint64 // the requests with any outcome
 }
 
-func distributionOf(v *reports.Entry, class string) distribution {
+func distributionOf(v *overview.Entry, class string) distribution {
 	d := distribution{variant: v}
 	for _, r := range v.Runs {
 		k := r.Class(class)
@@ -64,7 +64,7 @@ func (d *distribution) hidesTail() bool {
 	return d.unfinished.At(100) > d.maxLatency || 100*late > d.latencies.Count()
 }
 
-func lacksHistograms(v *reports.Entry) bool {
+func lacksHistograms(v *overview.Entry) bool {
 	return slices.ContainsFunc(v.Runs, (*result.Result).LacksHistograms)
 }
 
@@ -149,7 +149,7 @@ func cdfNotes(conf *configuration, all []distribution) (notes []string) {
 	}
 	list("No histogram in results before version 0.7", old)
 	list("Given up, and not shown", lost)
-	if anyVariant(func(v *reports.Entry) bool { return len(v.Runs) > 1 }, conf) {
+	if anyVariant(func(v *overview.Entry) bool { return len(v.Runs) > 1 }, conf) {
 		notes = append(notes, "The requests of all seeds are pooled")
 	}
 	return notes

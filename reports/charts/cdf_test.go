@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/percentile"
+	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // halfOfHundred fabricates a run whose class short has the latencies 1 to 50 ns for seed 0, and 51 to 100 ns for seed 1.
@@ -18,14 +20,14 @@ func halfOfHundred(protocol string, seed int64) *reports.Result {
 	for i := range int64(50) {
 		latencies = append(latencies, 50*seed+i+1)
 	}
-	starvation := &reports.Starvation{Threshold: &reports.Threshold{AfterNS: 80}}
+	starvation := &result.Starvation{Threshold: &result.Threshold{AfterNS: 80}}
 	return &reports.Result{
 		Spec: fmt.Appendf(nil, `{"protocol":%q,"seed":%d}`, protocol, seed), Verdict: reports.VerdictOK,
-		Isolation: reports.Isolation{Promised: "serializable"}, Committed: 50, Throughput: 50,
-		Classes: []reports.Class{
+		Isolation: result.Isolation{Promised: "serializable"}, Committed: 50, Throughput: 50,
+		Classes: []result.Class{
 			{
 				Name: "short", Committed: 50, Starvation: starvation,
-				Latency: reports.Latency{MaxNS: latencies[49]}, LatencyHistogram: percentile.Of(latencies...).Encode(),
+				Latency: result.Latency{MaxNS: latencies[49]}, LatencyHistogram: percentile.Of(latencies...).Encode(),
 			},
 			{Name: "long", Unfinished: 2, GivenUp: 3, Starvation: starvation, UnfinishedHistogram: percentile.Of(5, 900+seed).Encode()},
 		},
@@ -35,10 +37,10 @@ func halfOfHundred(protocol string, seed int64) *reports.Result {
 func TestLatencyCDF(t *testing.T) {
 	old := halfOfHundred("to", 0)
 	old.Classes[0].LatencyHistogram = ""
-	if groups := New(reports.NewOverview([]*reports.Result{old})).LatencyCDFs(); groups != nil {
+	if groups := New(overview.New([]*reports.Result{old})).LatencyCDFs(); groups != nil {
 		t.Error("a result without histograms has a chart")
 	}
-	all := New(reports.NewOverview([]*reports.Result{halfOfHundred("occ", 0), halfOfHundred("occ", 1), old})).LatencyCDFs()[0].Charts
+	all := New(overview.New([]*reports.Result{halfOfHundred("occ", 0), halfOfHundred("occ", 1), old})).LatencyCDFs()[0].Charts
 	for i, wants := range [][]string{
 		{"latency-cdf-short", "occ,short,100,10,25,50,75,90,95,99,,,100,80,0,,", "OCC: p99 99", "late after 80", ">99.9%<", "version 0.7: TO"},
 		{"latency-cdf-long", "occ,long,0,,,,,,,,,,,80,4,901,", "OCC: 4 unfinished, the oldest for 901", "Gave up: OCC (class long)", "100% under OCC"},

@@ -1,5 +1,5 @@
 // Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures. Each chart
-// comes with a table of its data. The package's input is a reports.Overview, whose scenes and entries the caller
+// comes with a table of its data. The package's input is an overview.Overview, whose scenes and entries the caller
 // may filter, edit or build. The charts of the measures compute their values from Entry.Runs. Names, the marks for weak
 // isolation and unsteady runs, and the classes come from the other fields of an entry.
 package charts
@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
 	"interleave/internal/render/findings"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
@@ -95,13 +96,13 @@ type Group struct {
 
 // Set is a comparison to be drawn.
 type Set struct {
-	Overview   *reports.Overview
+	Overview   *overview.Overview
 	Protocols  []Protocol     // in the order that all charts and legends share
 	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.Assign
 	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
 	view       *rank.View
 	confs      []*configuration
-	confOf     map[*reports.Entry]*configuration
+	confOf     map[*overview.Entry]*configuration
 	captions   captions
 	panels     []panel
 	best       *Set             // see atBestValues
@@ -123,10 +124,10 @@ type Set struct {
 type Protocol struct {
 	Name         string
 	Serializable bool   // it guarantees serializability or more
-	Label        string // Name for display; see reports.Entry
+	Label        string // Name for display; see overview.Entry
 }
 
-func protocolOf(v *reports.Entry) Protocol { return Protocol{v.Name, v.Serializable, v.Label} }
+func protocolOf(v *overview.Entry) Protocol { return Protocol{v.Name, v.Serializable, v.Label} }
 
 func (p *Protocol) label() string { return cmp.Or(p.Label, p.Name) }
 
@@ -139,12 +140,12 @@ func (p *Protocol) Shown() string {
 }
 
 // New divides a comparison into charts.
-func New(o *reports.Overview) *Set { return newSet(o, screenFormat) }
+func New(o *overview.Overview) *Set { return newSet(o, screenFormat) }
 
-func newSet(o *reports.Overview, f format) *Set {
+func newSet(o *overview.Overview, f format) *Set {
 	s := &Set{
 		Overview: o, view: o.View, captions: captions{}, positions: map[string]int{},
-		confOf: map[*reports.Entry]*configuration{}, ofRanking: map[rank.By]findings.List{},
+		confOf: map[*overview.Entry]*configuration{}, ofRanking: map[rank.By]findings.List{},
 		confs: configurationsOf(o, f.forPaper), format: f,
 	}
 	if s.view == nil { // The caller has built the overview.
@@ -213,14 +214,14 @@ func (s *Set) sortProtocols() {
 }
 
 // byPlace compares two variants by the order of Protocols.
-func (s *Set) byPlace(a, b *reports.Entry) int { return s.indexOf(a) - s.indexOf(b) }
+func (s *Set) byPlace(a, b *overview.Entry) int { return s.indexOf(a) - s.indexOf(b) }
 
 // inOrder returns the variants of a configuration in the order of Protocols.
-func (s *Set) inOrder(conf *configuration) []*reports.Entry {
+func (s *Set) inOrder(conf *configuration) []*overview.Entry {
 	return slices.SortedFunc(slices.Values(variantsIn(conf)), s.byPlace)
 }
 
-// Caption returns the display form of a reports.Scene.Title or a Group.Title.
+// Caption returns the display form of an overview.Scene.Title or a Group.Title.
 func (s *Set) Caption(title string) string { return s.captions.of(title) }
 
 // sharedWords returns the leading words that all names share. It leaves at least one word of each name.
@@ -238,15 +239,17 @@ func sharedWords(all []Protocol) string {
 }
 
 // shortName returns the short name of a protocol, for the label of its bar.
-func (s *Set) shortName(v *reports.Entry) string { return strings.TrimPrefix(displayName(v), s.shared) }
+func (s *Set) shortName(v *overview.Entry) string {
+	return strings.TrimPrefix(displayName(v), s.shared)
+}
 
 // indexOf returns the variant's index in Protocols.
-func (s *Set) indexOf(v *reports.Entry) int {
+func (s *Set) indexOf(v *overview.Entry) int {
 	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == v.Name })
 }
 
 // class returns the CSS classes of a protocol's shapes: its colour and its Tag.
-func (s *Set) class(v *reports.Entry) string {
+func (s *Set) class(v *overview.Entry) string {
 	return seriesstyle.Colour(s.styles[v.Name]) + " " + Tag(s.indexOf(v))
 }
 
@@ -282,7 +285,7 @@ func (s *Set) Omitted() bool {
 
 // Throughput returns the throughput chart that includes the configuration scene, or the first throughput chart if
 // scene is nil. It returns nil if nothing committed.
-func (s *Set) Throughput(scene *reports.Scene) *Chart {
+func (s *Set) Throughput(scene *overview.Scene) *Chart {
 	return s.chartOf(s.converted(scene), measures[:1])
 }
 
@@ -305,7 +308,7 @@ func (s *Set) compared() []measure {
 
 // Starvation compares the protocols by their share of starved requests. It is empty if none starved.
 func (s *Set) Starvation() []Group {
-	if !anyVariant(func(v *reports.Entry) bool { return v.Starved.Mean > 0 }, s.confs...) {
+	if !anyVariant(func(v *overview.Entry) bool { return v.Starved.Mean > 0 }, s.confs...) {
 		return nil
 	}
 	return s.compare(s.samplePanels(s.panels), s.starvation())
@@ -317,7 +320,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 		g := Group{Title: p.title}
 		for _, m := range by {
 			hasValues := func() bool {
-				return anyVariant(func(v *reports.Entry) bool { _, ok := m.of(v); return ok }, p.confs...)
+				return anyVariant(func(v *overview.Entry) bool { _, ok := m.of(v); return ok }, p.confs...)
 			}
 			if s.small && m.Kind == plot.Missed.Kind && !m.ranked && !hasValues() { // The panel has no deadline.
 				m = s.starvation()[max(slices.Index(s.classes, m.class), 0)]

@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/reports"
+	"interleave/internal/render/overview"
+	"interleave/internal/render/prose"
 )
 
 // Programs that were written for version 0.8.0 can rely on each of these edits.
@@ -13,24 +14,24 @@ func TestEditsOfEntriesTakeEffect(t *testing.T) {
 	throughput := func(s *Set) string { return s.Throughput(nil).SVG() }
 	for _, c := range []struct {
 		field string
-		edit  func(*reports.Entry)
+		edit  func(*overview.Entry)
 		show  func(*Set) string
 		want  string // is shown only after the edit
 	}{
-		{"Label", func(e *reports.Entry) { e.Label = "mine" }, throughput, "mine"},
-		{"Serializable", func(e *reports.Entry) { e.Serializable = false }, throughput, " *"},
-		{"Unsteady", func(e *reports.Entry) { e.Unsteady = true }, throughput, reports.Doubt},
-		{"Throughput", func(e *reports.Entry) { e.Throughput.Mean = 4321 }, func(s *Set) string { return fmt.Sprint(s.LoadCurves()[0].Charts[0].Data.Rows) }, "4321"},
-		{"AbortRatio", func(e *reports.Entry) { e.AbortRatio.Mean = 0.875 }, func(s *Set) string { return fmt.Sprint(s.Reasons().Data.Rows) }, "0.875"},
-		{"Starved", func(e *reports.Entry) { e.Starved.Mean = 0 }, func(s *Set) string { return itoa(len(s.Starvation())) + " groups" }, "0 groups"},
-		{"Classes", func(e *reports.Entry) { e.Classes = []reports.ClassEntry{{Name: "rare"}} }, func(s *Set) string { return fmt.Sprint(s.Figures().Heads) }, "class rare"},
+		{"Label", func(e *overview.Entry) { e.Label = "mine" }, throughput, "mine"},
+		{"Serializable", func(e *overview.Entry) { e.Serializable = false }, throughput, " *"},
+		{"Unsteady", func(e *overview.Entry) { e.Unsteady = true }, throughput, prose.UnsteadyMark},
+		{"Throughput", func(e *overview.Entry) { e.Throughput.Mean = 4321 }, func(s *Set) string { return fmt.Sprint(s.LoadCurves()[0].Charts[0].Data.Rows) }, "4321"},
+		{"AbortRatio", func(e *overview.Entry) { e.AbortRatio.Mean = 0.875 }, func(s *Set) string { return fmt.Sprint(s.Reasons().Data.Rows) }, "0.875"},
+		{"Starved", func(e *overview.Entry) { e.Starved.Mean = 0 }, func(s *Set) string { return itoa(len(s.Starvation())) + " groups" }, "0 groups"},
+		{"Classes", func(e *overview.Entry) { e.Classes = []overview.ClassEntry{{Name: "rare"}} }, func(s *Set) string { return fmt.Sprint(s.Figures().Heads) }, "class rare"},
 	} {
-		for _, newSet := range []func(*reports.Overview) *Set{New, ForPaper} {
+		for _, newSet := range []func(*overview.Overview) *Set{New, ForPaper} {
 			runs := runsIn(sweep([]string{"2pl"}, "clients", []string{"2", "4", "8"}).confs...)
 			for _, r := range runs {
 				r.Latency.MeanNS = 1e6 // A load curve needs it.
 			}
-			o := reports.NewOverview(runs)
+			o := overview.New(runs)
 			before := c.show(newSet(o))
 			for _, scene := range o.Scenes {
 				c.edit(&scene.Entries[0])

@@ -10,8 +10,8 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/seriesstyle"
-	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
 )
@@ -176,7 +176,7 @@ func (p *curvePlot) drawPoint(c *loadCurve, at *loadPoint) {
 		p.drawMarker(c, centre)
 	}
 	if at.unsteady() {
-		p.canvas.Text("mark", x, y-5, draw.Middle, reports.Doubt)
+		p.canvas.Text("mark", x, y-5, draw.Middle, prose.UnsteadyMark)
 		p.labels.avoidMarker(position{x, y - 8}, arm)
 	}
 	p.canvas.End()
@@ -209,7 +209,7 @@ func (p *curvePlot) labelPeak(c *loadCurve) {
 		text = "≥ " + text
 	}
 	if c.peak.unsteady() {
-		text += " " + reports.Doubt
+		text += " " + prose.UnsteadyMark
 	}
 	centre := p.position(c.peak)
 	at, leader := p.labels.placeAround(text, centre, ringRadius)

@@ -6,8 +6,8 @@ import (
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/render/plot"
-	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // arrowNote explains an open error bar.
@@ -53,7 +53,7 @@ func drawErrorBar(c *draw.Canvas, class string, e plot.Estimate, s *draw.Scale, 
 
 // drawCross draws the symmetric intervals of a point of a scatter plot, and explains any arrow.
 func (c *Chart) drawCross(p *linePlot, x, y stats.Interval) {
-	across, up := plot.Symmetric(reports.Interval(x)), plot.Symmetric(reports.Interval(y))
+	across, up := plot.Symmetric(result.Interval(x)), plot.Symmetric(result.Interval(y))
 	drawErrorBar(c.Canvas, "spread", across, p.x.Scale, p.y.At(y.Mean))
 	drawErrorBar(c.Canvas, "spread", up, p.y.Scale, p.x.At(x.Mean))
 	if (isOpen(across, p.x) || isOpen(up, p.y)) && !slices.Contains(c.notes, arrowNote) {

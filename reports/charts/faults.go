@@ -4,16 +4,19 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // faultsOf returns the faults that were injected in a configuration's runs with the first seed. All these runs
 // have the same fault plan, but a run that stops early has fewer faults, so faultsOf returns the longest list.
-func faultsOf(conf *configuration) []reports.Fault {
-	var faults []reports.Fault
+func faultsOf(conf *configuration) []result.Fault {
+	var faults []result.Fault
 	for i := range conf.Variants {
 		if r := conf.Variants[i].Runs[0]; r.Faulted() && len(r.Availability.Faults) > len(faults) {
 			faults = r.Availability.Faults
@@ -35,13 +38,13 @@ func timeOrigin(r *reports.Result) int64 {
 // shadeFaults adds the faults to a plot, and returns the new picture and its height. Each fault is a shaded band
 // behind the plot and a labelled bar below the plot. Labels inside the plot would collide with the lines and with
 // each other.
-func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []reports.Fault, top, bottom float64) (*draw.Canvas, float64) {
+func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []result.Fault, top, bottom float64) (*draw.Canvas, float64) {
 	const mostLabels, rowHeight, barHeight = 12, 22.0, 4.0
 	c, right := &draw.Canvas{}, x.End+rightMargin
 	for i, f := range faults {
 		left := x.At(float64(f.FromNS))
 		width := max(x.At(float64(f.ToNS))-left, 1)
-		c.Begin("fault-band", f.Name+", "+reports.FormatTime(float64(f.FromNS))+" to "+reports.FormatTime(float64(f.ToNS)))
+		c.Begin("fault-band", f.Name+", "+units.Time(int64(f.FromNS))+" to "+units.Time(int64(f.ToNS)))
 		c.Box("fill pale", left, top, width, bottom-top)
 		if i < mostLabels {
 			c.Box("fill", left, height+2, width, barHeight)
@@ -80,8 +83,8 @@ func (s *Set) faultedConfigurations() []*configuration {
 // faults.
 func (s *Set) Availability() Table {
 	var columns []column
-	for _, m := range reports.AvailabilityMetrics() {
-		columns = append(columns, column{Cell{m.Title, m.Name}, func(v *reports.Entry) Cell {
+	for _, m := range runtext.AvailabilityMetrics() {
+		columns = append(columns, column{Cell{m.Title, m.Name}, func(v *overview.Entry) Cell {
 			_, raw := m.Mean(v.Runs)
 			return Cell{prose.Breakable(runtext.AvailabilityIntervals(v.Runs, m)[0]), raw}
 		}})

@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 func TestOverTimeShadesFaults(t *testing.T) {
 	s := sweep([]string{"2pl"}, "fault", []string{"none", "pause:n2@15ms+10ms"})
 	r := s.Overview.Scenes[1].Entries[0].Runs[0]
 	r.WarmupNS = 1e7
-	r.SetAvailability(&reports.Availability{Faults: []reports.Fault{{Name: "pause:n2", FromNS: 15e6, ToNS: 25e6}}})
+	r.SetAvailability(&result.Availability{Faults: []result.Fault{{Name: "pause:n2", FromNS: 15e6, ToNS: 25e6}}})
 	groups := s.OverTime()
 	// The axis runs from 0 to 30 ms over 278 units from 66, so 15 ms is at 205.
 	faulted := groups[0].Charts[0].SVG()
@@ -32,8 +32,8 @@ func TestOpenLoopWithFaultsShowsItsBacklog(t *testing.T) {
 	s := sweep([]string{"2pl"}, "mpl", []string{"8", "16"})
 	for i, backlog := range []uint64{7, 600} {
 		r := s.Overview.Scenes[i].Entries[0].Runs[0]
-		r.SetAvailability(&reports.Availability{Faults: []reports.Fault{{Name: "surge", ToNS: 1e8}}})
-		r.OverTime = reports.OverTime{StepNS: 5e8, Commits: []uint64{3}, Aborts: []uint64{2}, Arrivals: []uint64{10}, Backlog: []uint64{backlog}}
+		r.SetAvailability(&result.Availability{Faults: []result.Fault{{Name: "surge", ToNS: 1e8}}})
+		r.OverTime = result.OverTime{StepNS: 5e8, Commits: []uint64{3}, Aborts: []uint64{2}, Arrivals: []uint64{10}, Backlog: []uint64{backlog}}
 	}
 	g := s.OverTime()[0]
 	if !strings.Contains(g.Charts[0].SVG(), ">arrivals<") || !strings.Contains(g.Charts[1].SVG(), ">600<") {

@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/note"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
@@ -46,7 +47,7 @@ func TestCaptionsNameTheirSettings(t *testing.T) {
 		}
 	}
 	kinds := map[string]bool{}
-	for _, c := range New(reports.NewOverview(results)).All() {
+	for _, c := range New(overview.New(results)).All() {
 		kinds[c.Kind] = true
 		run := c.Data.Rows[0].Runs[0]
 		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
@@ -123,7 +124,7 @@ func TestCaptionsCanBeCited(t *testing.T) {
 	runs := []*reports.Result{fake.Point("occ", `"workload":"ycsb","mix":"b"`, 1, 100, 1), fake.Point("2pl", `"workload":"ycsb","mix":"b"`, 1, 9000, 1)}
 	runs[0].Version, runs[1].Version = "0.9.0", "0.9.0"
 	runs[0].AddNotes(note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "validates per shard"}))
-	got := fmt.Sprint(ForPaper(reports.NewOverview(runs)).Throughput(nil).Description())
+	got := fmt.Sprint(ForPaper(overview.New(runs)).Throughput(nil).Description())
 	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "The model of `occ` validates per shard"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)
@@ -135,8 +136,8 @@ func TestScenesOfTheCaller(t *testing.T) {
 	filtered := sweep([]string{"2pl", "occ"}, "ops", []string{"2", "4"}).Overview
 	filtered.Scenes = filtered.Scenes[1:]
 	scene := &filtered.Scenes[0]
-	scene.Title, scene.Entries = "mine", []reports.Entry{{Name: "own", Runs: scene.Entries[0].Runs}}
-	for _, o := range []*reports.Overview{filtered, {Heads: filtered.Heads, Scenes: filtered.Scenes}} {
+	scene.Title, scene.Entries = "mine", []overview.Entry{{Name: "own", Runs: scene.Entries[0].Runs}}
+	for _, o := range []*overview.Overview{filtered, {Heads: filtered.Heads, Scenes: filtered.Scenes}} {
 		c := New(o).All()[0]
 		if c.Description().File != "throughput-mine.pdf" || len(c.Data.Rows) != 1 || !strings.Contains(c.Data.CSV(), "4,own,1700,150") {
 			t.Errorf("%s has\n%s", c.FileName(), c.Data.CSV())

@@ -8,8 +8,9 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/findings"
+	"interleave/internal/render/overview"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
-	"interleave/reports"
 )
 
 // footnoteColumns is the number of characters that fit the width of a chart.
@@ -144,7 +145,7 @@ func (c *Chart) Explanations() []string {
 		lines = append(lines, "* "+ranktext.WeakerHeading)
 	}
 	if slices.Contains(c.subject.drawn, caveat.Unsteady) {
-		lines = append(lines, reports.Doubt+" "+caveattext.Mark(caveat.Unsteady))
+		lines = append(lines, prose.UnsteadyMark+" "+caveattext.Mark(caveat.Unsteady))
 	}
 	lines = append(lines, c.notes...)
 	if c.Note != "" {
@@ -153,15 +154,15 @@ func (c *Chart) Explanations() []string {
 	return lines
 }
 
-func isWeak(v *reports.Entry) bool { return !v.Serializable }
+func isWeak(v *overview.Entry) bool { return !v.Serializable }
 
-func isDefined(v *reports.Entry) bool { return !v.Undefined }
+func isDefined(v *overview.Entry) bool { return !v.Undefined }
 
-func isAtPeak(v *reports.Entry) bool { return v.Runs[0].Peak != nil }
+func isAtPeak(v *overview.Entry) bool { return v.Runs[0].Peak != nil }
 
 // isSearching reports whether the search for the variant's peak is in progress, so that it has no measurements yet.
-func isSearching(v *reports.Entry) bool { return isAtPeak(v) && v.Runs[0].Peak.Shape == "" }
+func isSearching(v *overview.Entry) bool { return isAtPeak(v) && v.Runs[0].Peak.Shape == "" }
 
-func anyVariant(match func(*reports.Entry) bool, confs ...*configuration) bool {
+func anyVariant(match func(*overview.Entry) bool, confs ...*configuration) bool {
 	return slices.ContainsFunc(variantsIn(confs...), match)
 }

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // loadSweep fabricates runs of 2pl and occ that have a chart of every kind. change alters those of occ with 8 clients.
@@ -19,7 +21,7 @@ func loadSweep(l dimension.Layout, change func(*reports.Result)) *Set {
 			change(r)
 		}
 	}
-	return New(reports.Ranking{}.WithLayout(l).ChartOverview(runs))
+	return New(overview.Ranking{}.WithLayout(l).ChartOverview(runs))
 }
 
 func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
@@ -76,8 +78,8 @@ func TestChartsDoNotDependOnTheLengthOfARun(t *testing.T) {
 	short := loadSweep(dimension.Layout{}, func(*reports.Result) {})
 	long := loadSweep(dimension.Layout{}, func(r *reports.Result) {
 		r.Committed *= 8
-		r.HottestKeys = []reports.HotKey{{Key: 7, Waits: 8 * 15, Aborts: 8 * 25}}
-		r.OverTime = reports.OverTime{StepNS: 8e7, Commits: []uint64{8 * 30}, Aborts: []uint64{8 * 20}}
+		r.HottestKeys = []result.HotKey{{Key: 7, Waits: 8 * 15, Aborts: 8 * 25}}
+		r.OverTime = result.OverTime{StepNS: 8e7, Commits: []uint64{8 * 30}, Aborts: []uint64{8 * 20}}
 	})
 	for i, want := range short.Keys().Charts {
 		if got := long.Keys().Charts[i]; got.SVG() != want.SVG() {
@@ -93,7 +95,7 @@ func TestChartsDoNotDependOnTheLengthOfARun(t *testing.T) {
 }
 
 func TestHalfWidthOfAShareIsInPoints(t *testing.T) {
-	if got := starved.cells(reports.Interval{Mean: 0.3, Half: 0.036}, true)[1]; got != (Cell{"3.6 pp", "0.036"}) {
+	if got := starved.cells(result.Interval{Mean: 0.3, Half: 0.036}, true)[1]; got != (Cell{"3.6 pp", "0.036"}) {
 		t.Errorf("got %q", got)
 	}
 }

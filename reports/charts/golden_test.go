@@ -9,8 +9,10 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // sweep fabricates a comparison of protocols over the values of one setting.
@@ -26,19 +28,19 @@ func sweep(protocols []string, setting string, values []string) *Set {
 			all = append(all, &reports.Result{
 				Spec:    fmt.Appendf(nil, `{"protocol":%q,"distribution":"zipfian",%q:%q,"seed":1}`, protocol, setting, value),
 				Command: "simulate run", Digest: fmt.Sprintf("d%d%d", i, j), Verdict: reports.VerdictOK,
-				Isolation: reports.Isolation{Promised: level},
+				Isolation: result.Isolation{Promised: level},
 				Committed: 75, Throughput: throughput, AbortRatio: 0.25, Starved: 0.02,
 				Aborts:      map[string]uint64{"deadlock": 20, "write-conflict": 5},
-				Latency:     reports.Latency{Count: 75, P99NS: int64(1+20*i+j) * 3e6},
-				Breakdown:   reports.Breakdown{0: 75e6, 3: 150e6, 10: 75e6},
-				Classes:     []reports.Class{{AttemptsDone: 100}},
-				Confidence:  reports.Confidence{Batches: 20, Throughput: reports.Interval{Mean: throughput, Half: 150}},
-				HottestKeys: []reports.HotKey{{Key: 7, Waits: 15, Aborts: 25}},
-				OverTime:    reports.OverTime{StepNS: 1e7, Commits: []uint64{30, 45}, Aborts: []uint64{20, 5}},
+				Latency:     result.Latency{Count: 75, P99NS: int64(1+20*i+j) * 3e6},
+				Breakdown:   result.Breakdown{0: 75e6, 3: 150e6, 10: 75e6},
+				Classes:     []result.Class{{AttemptsDone: 100}},
+				Confidence:  result.Confidence{Batches: 20, Throughput: result.Interval{Mean: throughput, Half: 150}},
+				HottestKeys: []result.HotKey{{Key: 7, Waits: 15, Aborts: 25}},
+				OverTime:    result.OverTime{StepNS: 1e7, Commits: []uint64{30, 45}, Aborts: []uint64{20, 5}},
 			})
 		}
 	}
-	return New(reports.NewOverview(all))
+	return New(overview.New(all))
 }
 
 // TestGolden runs testdata/*.txt; -rewrite updates them. Each input line is a setting and its values.

@@ -2,9 +2,9 @@ package charts
 
 import (
 	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/svgtext"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -35,7 +35,7 @@ func (p *panel) groupedBars(s *Set, m *measure, y axis, width float64) (*draw.Ca
 				s.drawBar(c, place, box{position{x, (end + bottom) / 2}, barWidth/2 - 0.5, (bottom - end) / 2})
 				_, high := drawErrorBar(c, "range", value, y.Scale, x)
 				if m.unsteady(v) {
-					c.Text("mark", x, high.y-3, draw.Middle, reports.Doubt)
+					c.Text("mark", x, high.y-3, draw.Middle, prose.UnsteadyMark)
 				}
 				if s.isOptimum(v) {
 					drawRing(c, x, end)

@@ -8,9 +8,10 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/prose"
-	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // Keys shows the most contended keys in the configuration with the most conflicts per commit, with a chart for
@@ -64,12 +65,12 @@ func (s *Set) Keys() Group {
 	return out
 }
 
-func keysTitle(v *reports.Entry) string { return "Conflicts per commit by key, " + displayName(v) }
+func keysTitle(v *overview.Entry) string { return "Conflicts per commit by key, " + displayName(v) }
 
 // perCommit makes a count comparable between variants, whose runs differ in length. It is 0 if nothing committed.
-func perCommit(n uint64, v *reports.Entry) float64 { return stats.Ratio(n, runset.Committed(v.Runs)) }
+func perCommit(n uint64, v *overview.Entry) float64 { return stats.Ratio(n, runset.Committed(v.Runs)) }
 
-func perCommitCell(n uint64, v *reports.Entry) Cell {
+func perCommitCell(n uint64, v *overview.Entry) Cell {
 	if runset.Committed(v.Runs) == 0 {
 		return Cell{"–", ""}
 	}
@@ -78,11 +79,11 @@ func perCommitCell(n uint64, v *reports.Entry) Cell {
 
 // hottest returns the variant's most contended keys, with their waits and aborts summed over the seeds. The key with
 // the most waits and aborts is first.
-func hottest(v *reports.Entry) []reports.HotKey {
-	var all []reports.HotKey
+func hottest(v *overview.Entry) []result.HotKey {
+	var all []result.HotKey
 	for _, r := range v.Runs {
 		for _, k := range r.HottestKeys {
-			at := slices.IndexFunc(all, func(o reports.HotKey) bool { return o.Key == k.Key })
+			at := slices.IndexFunc(all, func(o result.HotKey) bool { return o.Key == k.Key })
 			if at < 0 {
 				all = append(all, k)
 				continue
@@ -90,11 +91,11 @@ func hottest(v *reports.Entry) []reports.HotKey {
 			all[at].Waits, all[at].WaitNS, all[at].Aborts = all[at].Waits+k.Waits, all[at].WaitNS+k.WaitNS, all[at].Aborts+k.Aborts
 		}
 	}
-	slices.SortStableFunc(all, func(a, b reports.HotKey) int { return cmp.Compare(b.Waits+b.Aborts, a.Waits+a.Aborts) })
+	slices.SortStableFunc(all, func(a, b result.HotKey) int { return cmp.Compare(b.Waits+b.Aborts, a.Waits+a.Aborts) })
 	return all
 }
 
-func (s *Set) keys(v *reports.Entry, protocol string, keys []reports.HotKey, most float64) (*draw.Canvas, float64) {
+func (s *Set) keys(v *overview.Entry, protocol string, keys []result.HotKey, most float64) (*draw.Canvas, float64) {
 	var labels []string
 	for _, k := range keys {
 		labels = append(labels, "key "+strconv.FormatUint(k.Key, 10))

@@ -6,9 +6,10 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/seriesstyle"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -109,7 +110,7 @@ type lineLook struct {
 	class string
 }
 
-func (s *Set) lookOf(v *reports.Entry) lineLook {
+func (s *Set) lookOf(v *overview.Entry) lineLook {
 	return lineLook{protocolOf(v), s.styles[v.Name], s.class(v)}
 }
 
@@ -123,7 +124,7 @@ func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 	for _, at := range l.points {
 		x, y := p.at(at), p.y.At(at.y)
 		if at.unsteady {
-			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
+			c.Text("mark", x, y-7, draw.Middle, prose.UnsteadyMark)
 		}
 		if at.ringed {
 			drawRing(c, x, y)
@@ -249,7 +250,7 @@ func lineLegend(lines []line, chartWidth float64) (out []Sample) {
 // placesIn returns the indexes in Protocols of those that ran in any of the configurations.
 func (s *Set) placesIn(confs []*configuration) (places []int) {
 	for place, p := range s.Protocols {
-		if anyVariant(func(v *reports.Entry) bool { return v.Name == p.Name }, confs...) {
+		if anyVariant(func(v *overview.Entry) bool { return v.Name == p.Name }, confs...) {
 			places = append(places, place)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -43,7 +44,7 @@ func TestMarkersThatCoincideKeepTheirPlaceAndSize(t *testing.T) {
 		r.Throughput, r.Classes = float64(1000*r.Settings().Clients), halfOfHundred("", 0).Classes[:1]
 		r.Latency.P99NS, r.Latency.MeanNS = 1e6, 1e6
 	}
-	all := New(reports.NewOverview(runs)).Selected([]string{"throughput", "latency", "load-curve", "latency-cdf"})
+	all := New(overview.New(runs)).Selected([]string{"throughput", "latency", "load-curve", "latency-cdf"})
 	for _, c := range all {
 		s := shapes{painted: map[string][]shape{}}
 		c.Canvas.Print(&s)
@@ -82,7 +83,7 @@ func TestOnlyThePanelsOfOneFigureShareAnAxis(t *testing.T) {
 		}
 	}
 	highTicks := func(panels string) (counts []int) {
-		for _, c := range ForPaper(reports.Ranking{}.WithLayout(dimension.Layout{Panels: panels}).ChartOverview(runs)).Selected([]string{"throughput"}) {
+		for _, c := range ForPaper(overview.Ranking{}.WithLayout(dimension.Layout{Panels: panels}).ChartOverview(runs)).Selected([]string{"throughput"}) {
 			counts = append(counts, strings.Count(textOf(&c), "15,000"))
 		}
 		return counts
@@ -108,7 +109,7 @@ func TestOpenErrorBarsAreExplained(t *testing.T) {
 	for _, half := range []float64{100, 1889} {
 		runs := []*reports.Result{fake.Point("2pl", `"ops":1`, 1, 10, 1), fake.Point("2pl", `"ops":2`, 1, 1021, half)}
 		for _, x := range []string{"ops", "protocol"} {
-			s := New(reports.Ranking{}.WithLayout(dimension.Layout{X: x, YScale: dimension.Log}).ChartOverview(runs))
+			s := New(overview.Ranking{}.WithLayout(dimension.Layout{X: x, YScale: dimension.Log}).ChartOverview(runs))
 			if got := s.Throughput(&s.Overview.Scenes[1]).Explanations(); slices.Contains(got, arrowNote) != (half > 1021) {
 				t.Errorf("1,021 ± %v along %s: %q", half, x, got)
 			}

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/steady"
 	"interleave/internal/render/label"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -28,7 +29,7 @@ type loadPanel struct {
 
 // loadCurve is the series of one protocol.
 type loadCurve struct {
-	variant *reports.Entry
+	variant *overview.Entry
 	points  []loadPoint // in ascending order of load
 	// peak is the point that is labelled, or nil if no load qualifies. In a sweep, it is one of points. After a search,
 	// it has the means of the reported runs, which took no part in the search.
@@ -40,11 +41,11 @@ type loadCurve struct {
 type loadPoint struct {
 	state      steady.State // that of the variant, if there is one
 	load       float64
-	throughput reports.Interval
+	throughput result.Interval
 	latency    [len(curveLatencies)]plot.Estimate
 	excluded   result.LoadExclusion
 	conf       *configuration
-	variant    *reports.Entry // nil for a point of a search, whose runs are not stored
+	variant    *overview.Entry // nil for a point of a search, whose runs are not stored
 }
 
 // curveLatencies are the latencies that are plotted against throughput, each in its own chart.
@@ -89,7 +90,7 @@ func (s *Set) loadPanelsOf() (all []loadPanel) {
 
 // loadAxis returns the swept setting that raises the load, if any. If both are swept, the arrival rate is the
 // load, and the number of clients only limits the requests in service.
-func loadAxis(o *reports.Overview) (a dimension.Axis) {
+func loadAxis(o *overview.Overview) (a dimension.Axis) {
 	for _, name := range []string{"rate", "clients"} {
 		if slices.Contains(o.Heads, name) {
 			a.Setting = name
@@ -108,9 +109,9 @@ func searchedCurve(conf *configuration, protocol string) loadCurve {
 	peak := v.Runs[0].Peak
 	c := loadCurve{variant: v, rising: peak.Shape == result.PeakRising}
 	for _, at := range peak.Curve {
-		p := loadPoint{load: float64(at.Clients), throughput: reports.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, conf: conf}
+		p := loadPoint{load: float64(at.Clients), throughput: result.Interval{Mean: at.Throughput, Half: stats.NoInterval}, excluded: at.Excluded, conf: conf}
 		for i, l := range curveLatencies {
-			p.latency[i] = plot.Symmetric(reports.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval})
+			p.latency[i] = plot.Symmetric(result.Interval{Mean: float64(l.ofSearch(&at)), Half: stats.NoInterval})
 		}
 		c.points = append(c.points, p)
 	}
@@ -137,7 +138,7 @@ func sweptCurve(p *panel, protocol string) (c loadCurve) {
 }
 
 // measuredPoint returns the means of a variant's runs.
-func measuredPoint(load float64, conf *configuration, v *reports.Entry) loadPoint {
+func measuredPoint(load float64, conf *configuration, v *overview.Entry) loadPoint {
 	p := loadPoint{load: load, throughput: v.Throughput, conf: conf, variant: v}
 	if result.HasDeadlines(v.Runs...) {
 		p.throughput, _ = plot.Goodput.Of(v.Runs)
@@ -171,7 +172,7 @@ func (c *loadCurve) isPeak(at *loadPoint) bool {
 }
 
 // peaks returns the variant of each peak.
-func (p *loadPanel) peaks() (all []*reports.Entry) {
+func (p *loadPanel) peaks() (all []*overview.Entry) {
 	for _, c := range p.curves {
 		if c.peak != nil {
 			all = append(all, c.peak.variant)
@@ -234,7 +235,7 @@ func (s *Set) loadGroup(p *loadPanel) Group {
 
 // PeakCurve returns the chart of latency against throughput for the configuration scene, or for the first configuration
 // at peak load if scene is nil. It returns nil if the configuration does not run at peak load.
-func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
+func (s *Set) PeakCurve(scene *overview.Scene) *Chart {
 	for i := range s.loadPanels {
 		if p := &s.loadPanels[i]; p.searched && (scene == nil || p.confs[0] == s.converted(scene)) {
 			return &s.loadGroup(p).Charts[0]
@@ -246,7 +247,7 @@ func (s *Set) PeakCurve(scene *reports.Scene) *Chart {
 // Peaks returns a table of each peak's load, limit, throughput and latency. It has no rows unless a search chose a load.
 func (s *Set) Peaks() Table {
 	confs := slices.DeleteFunc(slices.Clone(s.confs), func(conf *configuration) bool { return !isAtPeak(&conf.Variants[0]) })
-	limit := column{plain("limit"), func(v *reports.Entry) Cell {
+	limit := column{plain("limit"), func(v *overview.Entry) Cell {
 		if !isAtPeak(v) {
 			return Cell{"–", ""}
 		}

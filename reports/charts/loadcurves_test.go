@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -17,10 +18,10 @@ func atLoad(protocol, setting string, load int, throughput, p99 float64) *report
 	return &reports.Result{
 		Spec:    fmt.Appendf(nil, `{"protocol":%q,%q:%d,"seed":1}`, protocol, setting, load),
 		Command: "simulate run --" + setting + " " + itoa(load), Digest: protocol + itoa(load), Verdict: reports.VerdictOK,
-		Isolation: reports.Isolation{Promised: "serializable"},
-		Committed: uint64(throughput), WindowNS: 1e9, Throughput: throughput, Classes: []reports.Class{{}},
-		Latency:    reports.Latency{P99NS: int64(p99 * 1e6), MeanNS: int64(p99 * 5e5)},
-		Confidence: reports.Confidence{Batches: 20, Throughput: reports.Interval{Mean: throughput, Half: throughput / 20}},
+		Isolation: result.Isolation{Promised: "serializable"},
+		Committed: uint64(throughput), WindowNS: 1e9, Throughput: throughput, Classes: []result.Class{{}},
+		Latency:    result.Latency{P99NS: int64(p99 * 1e6), MeanNS: int64(p99 * 5e5)},
+		Confidence: result.Confidence{Batches: 20, Throughput: result.Interval{Mean: throughput, Half: throughput / 20}},
 	}
 }
 
@@ -36,7 +37,7 @@ func atPeak(protocol string, throughput float64, shape result.PeakShape, conditi
 // firstCurve returns the first chart of latency against throughput, and its stand-alone picture.
 func firstCurve(t *testing.T, runs ...*reports.Result) (Chart, string) {
 	t.Helper()
-	groups := New(reports.NewOverview(runs)).LoadCurves()
+	groups := New(overview.New(runs)).LoadCurves()
 	if len(groups) != 1 {
 		t.Fatalf("%d panels, want 1", len(groups))
 	}
@@ -115,13 +116,13 @@ func TestNoLoadCurveWithoutLoads(t *testing.T) {
 	if groups := sweep([]string{"2pl"}, "theta", []string{"0", "1"}).LoadCurves(); groups != nil {
 		t.Errorf("a sweep of theta has %d panels", len(groups))
 	}
-	if groups := New(reports.NewOverview([]*reports.Result{atLoad("2pl", "clients", 1, 0, 0), atLoad("2pl", "clients", 2, 0, 0)})).LoadCurves(); groups != nil {
+	if groups := New(overview.New([]*reports.Result{atLoad("2pl", "clients", 1, 0, 0), atLoad("2pl", "clients", 2, 0, 0)})).LoadCurves(); groups != nil {
 		t.Errorf("runs without commits have %d panels", len(groups))
 	}
 }
 
 func TestOtherChartsNameThePeakLoad(t *testing.T) {
-	c := New(reports.NewOverview([]*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", "")})).Throughput(nil)
+	c := New(overview.New([]*reports.Result{atPeak("2pl", 1000, result.PeakRising, "", "")})).Throughput(nil)
 	if notes := strings.Join(c.Footnotes(), "\n"); !strings.Contains(notes, "Lower bound: 2PL\nEach value is measured at its own peak load") {
 		t.Errorf("footnotes: %s", notes)
 	}

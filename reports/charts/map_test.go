@@ -8,13 +8,14 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 )
 
 func TestMapIsAFigure(t *testing.T) {
-	all := ForPaper(reports.NewOverview(fake.Map("=?2", "tt2"))).Selected([]string{"map"})
+	all := ForPaper(overview.New(fake.Map("=?2", "tt2"))).Selected([]string{"map"})
 	var names []string
 	for i := range all {
 		names = append(names, all[i].FileName())
@@ -58,7 +59,7 @@ func coloursOf(m *Map, tooltip string) (colours string) {
 }
 
 func TestSharedLeadHasItsColoursNamesAndMargin(t *testing.T) {
-	m := New(reports.NewOverview(fake.WithLoser(fake.Map("=t", "=="), "occ", 925))).Maps()[0]
+	m := New(overview.New(fake.WithLoser(fake.Map("=t", "=="), "occ", 925))).Maps()[0]
 	colour := func(protocol string) string { return seriesstyle.Colour(seriesstyle.Of(protocol)) }
 	if got, want := coloursOf(&m, "theta 0.3, ops 1: 2PL, TO share a lead of 1.08×"), colour("2pl")+" shade0 "+colour("to")+" shade0 "; got != want {
 		t.Errorf("the shared lead has the colours %q, want %q", got, want)
@@ -77,7 +78,7 @@ func TestCellNamesThoseThatTie(t *testing.T) {
 		runs = append(runs, fake.WithMetrics(map[string]string{"2pl": "occ", "to": "calvin"}[r.Protocol()], `"distribution":"zipfian","theta":0.3,"ops":1`, 1, [4]float64{500, 0.1, 1e7, 0}, 0.01))
 	}
 	runs[9].Throughput, runs[9].Confidence.Throughput.Mean, runs[9].Confidence.Throughput.Half = 400, 400, 700
-	m := New(reports.NewOverview(runs)).Maps()[0]
+	m := New(overview.New(runs)).Maps()[0]
 	if got := m.Cells[0].Lines[0]; got != "theta 0.3, ops 1: tie (2PL, TO)" || coloursOf(&m, got) != "" || !strings.Contains(m.Data.CSV(), "occ,tie,,false,") {
 		t.Errorf("%s, with\n%s", got, m.Data.CSV())
 	}
@@ -86,7 +87,7 @@ func TestCellNamesThoseThatTie(t *testing.T) {
 func TestMapGrowsUpwardsWhateverTheOrderOfTheRuns(t *testing.T) {
 	runs := fake.Map("t=", "=2")
 	slices.Reverse(runs)
-	cells := New(reports.NewOverview(runs)).Maps()[0].Cells
+	cells := New(overview.New(runs)).Maps()[0].Cells
 	if first, last := cells[0], cells[3]; first.Standing.Best() != "to" || last.Standing.Best() != "2pl" || last.X <= first.X || last.Y >= first.Y {
 		t.Errorf("the cells begin with %+v and end with %+v", first, last)
 	}
@@ -94,14 +95,14 @@ func TestMapGrowsUpwardsWhateverTheOrderOfTheRuns(t *testing.T) {
 
 // In greyscale, only its name or its letter identifies a winner.
 func TestNarrowCellsHaveLetters(t *testing.T) {
-	m := New(reports.NewOverview(fake.Map(strings.Repeat("2", 20), strings.Repeat("=", 20)))).Maps()[0]
+	m := New(overview.New(fake.Map(strings.Repeat("2", 20), strings.Repeat("=", 20)))).Maps()[0]
 	if got := strings.Count(m.SVG(), ">A<"); got != 20 || !strings.Contains(m.SVG(), "A: 2PL") {
 		t.Errorf("got %d letters, want one in each of 20 cells, and its meaning in %q", got, textOf(&m.Chart))
 	}
 }
 
 func TestLargeMapSaysWhatItOmits(t *testing.T) {
-	m := New(reports.NewOverview(fake.Map(strings.Repeat("t", 30), strings.Repeat("=", 30)))).Maps()[0]
+	m := New(overview.New(fake.Map(strings.Repeat("t", 30), strings.Repeat("=", 30)))).Maps()[0]
 	if got := fmt.Sprint(m.Note, " ", len(m.Cells), len(m.Data.Rows)); got != "showing 24 of 30 columns 48 120" {
 		t.Error(got)
 	}
@@ -114,7 +115,7 @@ func TestWinnersOfOneProtocolDifferInColour(t *testing.T) {
 			runs = append(runs, fake.Point("2pl", fmt.Sprintf(`"keys":%d,"ops":%d,"mpl":%d`, 1+cell/2, 1+cell%2, mpl), 1, float64(100+100*((cell+i)%2)), 1))
 		}
 	}
-	m := New(reports.NewOverview(runs)).Maps()[0]
+	m := New(overview.New(runs)).Maps()[0]
 	colours := map[string]string{}
 	for _, cell := range m.Cells {
 		colours[coloursOf(&m, cell.Lines[0])] += cell.Standing.Best()

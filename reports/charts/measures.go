@@ -8,11 +8,14 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/caveattext"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // measure is a metric that is charted, with its labels.
@@ -25,7 +28,7 @@ type measure struct {
 	ranked     bool   // it is the metric by which protocols are ranked
 	// base returns the variant by whose value that of a variant is divided, or nil if it is missing. It is nil unless the
 	// measure is a ratio.
-	base func(*reports.Entry) *reports.Entry
+	base func(*overview.Entry) *overview.Entry
 }
 
 // measureOf returns the measure with the labels of its metric.
@@ -40,9 +43,9 @@ func measureOf(of plot.Measure) measure {
 	}
 	switch of {
 	case plot.AbortRate:
-		out.unit, out.text = "% of attempts", reports.FormatShare
+		out.unit, out.text = "% of attempts", units.Share
 	case plot.Starvation:
-		out.name, out.text = "Starved requests", reports.FormatShare
+		out.name, out.text = "Starved requests", units.Share
 	}
 	return out
 }
@@ -77,7 +80,7 @@ func (s *Set) relative(m measure) measure {
 	}
 	m.name += " relative to " + s.Protocols[base].label()
 	m.unit, m.column, m.text = "×", m.column+"_relative", prose.Ratio
-	m.base = func(v *reports.Entry) *reports.Entry { return s.confOf[v].named(s.view.Base) }
+	m.base = func(v *overview.Entry) *overview.Entry { return s.confOf[v].named(s.view.Base) }
 	return m
 }
 
@@ -118,7 +121,7 @@ func (s *Set) starvation() []measure {
 }
 
 // estimate is like of, with the ends of the interval.
-func (m *measure) estimate(v *reports.Entry) (plot.Estimate, bool) {
+func (m *measure) estimate(v *overview.Entry) (plot.Estimate, bool) {
 	value, ok := m.of(v)
 	if m.base != nil {
 		return plot.Symmetric(value), ok
@@ -127,7 +130,7 @@ func (m *measure) estimate(v *reports.Entry) (plot.Estimate, bool) {
 }
 
 // of returns the variant's value. ok is false if it has none. For example, latency is undefined if nothing committed.
-func (m *measure) of(v *reports.Entry) (value reports.Interval, ok bool) {
+func (m *measure) of(v *overview.Entry) (value result.Interval, ok bool) {
 	if m.base == nil {
 		return m.Of(v.Runs)
 	}
@@ -138,12 +141,12 @@ func (m *measure) of(v *reports.Entry) (value reports.Interval, ok bool) {
 }
 
 // unsteady reports whether the variant's value rests on runs that are not in steady state.
-func (m *measure) unsteady(v *reports.Entry) bool {
+func (m *measure) unsteady(v *overview.Entry) bool {
 	return v.Unsteady || m.base != nil && m.base(v) != nil && m.base(v).Unsteady
 }
 
 // marksUnsteady reports whether the variant has a value to draw, and that value is unsteady.
-func (m *measure) marksUnsteady(v *reports.Entry) bool {
+func (m *measure) marksUnsteady(v *overview.Entry) bool {
 	_, ok := m.of(v)
 	return ok && m.unsteady(v)
 }
@@ -157,14 +160,14 @@ func (m *measure) halfText(half float64) string {
 }
 
 // value formats the mean.
-func (m *measure) value(v *reports.Entry) string {
+func (m *measure) value(v *overview.Entry) string {
 	value, ok := m.of(v)
 	if !ok {
 		return "–"
 	}
 	text := m.text(value.Mean)
 	if m.unsteady(v) {
-		text = reports.Doubt + text
+		text = prose.UnsteadyMark + text
 	}
 	return text
 }
@@ -184,7 +187,7 @@ func (m *measure) axis(s *draw.Scale) axis {
 }
 
 // tooltip returns the tooltip of one point.
-func (m *measure) tooltip(v *reports.Entry, under string) string {
+func (m *measure) tooltip(v *overview.Entry, under string) string {
 	text := displayName(v)
 	if under != "" {
 		text += ", " + under
@@ -203,7 +206,7 @@ func (m *measure) tooltip(v *reports.Entry, under string) string {
 }
 
 // intervals returns the footnote that explains the error bars, or "" if the chart has none.
-func (m *measure) intervals(variants []*reports.Entry) string {
+func (m *measure) intervals(variants []*overview.Entry) string {
 	least, most := math.MaxInt, 0
 	samples := " seeds"
 	for _, v := range variants {

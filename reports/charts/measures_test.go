@@ -3,21 +3,21 @@ package charts
 import (
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
 // TestIntervalsAreNamed: a figure in a paper says what its error bars are.
 func TestIntervalsAreNamed(t *testing.T) {
-	entry := func(spread float64, seeds int) *reports.Entry {
-		e := &reports.Entry{}
+	entry := func(spread float64, seeds int) *overview.Entry {
+		e := &overview.Entry{}
 		for seed := range seeds {
 			e.Runs = append(e.Runs, fake.Point("2pl", `"ops":1`, seed, 90+spread*float64(seed), spread))
 		}
 		return e
 	}
-	for want, entries := range map[string][]*reports.Entry{
+	for want, entries := range map[string][]*overview.Entry{
 		"": {entry(0, 1), entry(0, 3)},
 		"Error bars: 95% confidence intervals within one run":     {entry(1, 1)},
 		"Error bars: 95% confidence intervals over 3 seeds":       {entry(1, 3), entry(0, 2)},

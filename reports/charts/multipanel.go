@@ -6,9 +6,9 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/render/label"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/svgtext"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -92,7 +92,7 @@ func (s *Set) byRow(p *panel) (parts []subfigure) {
 		own := *p
 		own.confs, own.xs = nil, nil
 		for i, conf := range p.confs {
-			at := slices.IndexFunc(conf.Variants, func(v reports.Entry) bool { return v.Name == s.Protocols[place].Name })
+			at := slices.IndexFunc(conf.Variants, func(v overview.Entry) bool { return v.Name == s.Protocols[place].Name })
 			if at < 0 {
 				continue
 			}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/render/ranktext"
-	"interleave/reports"
 	"interleave/reports/draw"
 )
 
@@ -21,7 +21,7 @@ func (s *Set) atBestValues() *Set {
 	for _, c := range view.Configurations {
 		conf := &configuration{Values: c.Values, title: ranktext.StableTitle(c.Values), label: ranktext.Title(&c), origins: map[string]*configuration{}}
 		for _, v := range c.Variants {
-			at := slices.IndexFunc(entries, func(e *reports.Entry) bool { return e.Runs[0] == v.Runs[0] })
+			at := slices.IndexFunc(entries, func(e *overview.Entry) bool { return e.Runs[0] == v.Runs[0] })
 			if at < 0 { // The caller has removed it from the overview.
 				return nil
 			}
@@ -46,7 +46,7 @@ func (c *Chart) AtBestValues() bool {
 	return len(c.subject.confs) > 0 && c.subject.confs[0].origins != nil
 }
 
-func (s *Set) isOptimum(v *reports.Entry) bool { return s.optima[v.Runs[0]] }
+func (s *Set) isOptimum(v *overview.Entry) bool { return s.optima[v.Runs[0]] }
 
 const ringRadius = 8.0
 

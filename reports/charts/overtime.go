@@ -8,35 +8,36 @@ import (
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/seriesstyle"
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/result"
 )
 
-// timeSeries is one of the series of a reports.OverTime.
+// timeSeries is one of the series of a result.OverTime.
 type timeSeries struct {
 	name, title string
 	head        Cell    // of its column
 	by          rank.By // the metric whose caveats apply to it
-	counts      func(*reports.OverTime) []uint64
+	counts      func(*result.OverTime) []uint64
 	level       bool // it is a number at the end of each step, and not a count of events within the step
 }
 
 var (
 	commitSeries = &timeSeries{
 		name: "commits", title: "Throughput (txn/s)", head: Cell{"commits/s", "commits"}, by: rank.ByThroughput,
-		counts: func(o *reports.OverTime) []uint64 { return o.Commits },
+		counts: func(o *result.OverTime) []uint64 { return o.Commits },
 	}
 	abortSeries = &timeSeries{
 		name: "aborts", title: "Aborts (attempts/s)", head: Cell{"aborts/s", "aborted_attempts"}, by: rank.ByAbortRate,
-		counts: func(o *reports.OverTime) []uint64 { return o.Aborts },
+		counts: func(o *result.OverTime) []uint64 { return o.Aborts },
 	}
 	backlogSeries = &timeSeries{
 		name: "backlog", title: "Backlog (requests)", head: plain("backlog"), by: rank.ByThroughput, level: true,
-		counts: func(o *reports.OverTime) []uint64 { return o.Backlog },
+		counts: func(o *result.OverTime) []uint64 { return o.Backlog },
 	}
-	arrivalSeries = &timeSeries{head: Cell{"arrivals/s", "arrivals"}, counts: func(o *reports.OverTime) []uint64 { return o.Arrivals }}
+	arrivalSeries = &timeSeries{head: Cell{"arrivals/s", "arrivals"}, counts: func(o *result.OverTime) []uint64 { return o.Arrivals }}
 )
 
 // points returns the series of a run. A rate is drawn in the middle of its step.
@@ -62,7 +63,7 @@ func (t *timeSeries) highest(confs []*configuration) (most float64) {
 	return most
 }
 
-func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
+func (t *timeSeries) cell(o *result.OverTime, step int) Cell {
 	if step >= len(t.counts(o)) {
 		return Cell{}
 	}
@@ -70,10 +71,10 @@ func (t *timeSeries) cell(o *reports.OverTime, step int) Cell {
 	if t.level {
 		return Cell{units.Count(n), strconv.FormatUint(n, 10)}
 	}
-	return Cell{reports.FormatRate(float64(n) / (float64(o.StepNS) / 1e9)), strconv.FormatUint(n, 10)}
+	return Cell{units.Rate(float64(n) / (float64(o.StepNS) / 1e9)), strconv.FormatUint(n, 10)}
 }
 
-func hasBacklog(v *reports.Entry) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
+func hasBacklog(v *overview.Entry) bool { return len(v.Runs[0].OverTime.Backlog) > 0 }
 
 // ShowsRecovery reports whether the comparison has an open loop with faults. Its time series then have the arrivals and the
 // backlog, and are its main charts.
@@ -196,7 +197,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 func arrivalsOf(conf *configuration) (all []point) {
 	for i := range conf.Variants {
 		r := conf.Variants[i].Runs[0]
-		sameLoad := func(v reports.Entry) bool {
+		sameLoad := func(v overview.Entry) bool {
 			other := v.Runs[0].Settings()
 			return other.Rate == r.Settings().Rate && other.Fault == r.Settings().Fault
 		}
@@ -221,7 +222,7 @@ func arrivalSample() Sample {
 func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 	variants, released := conf.inTableOrder(), []*timeSeries{commitSeries, abortSeries}
 	// cells arranges the headings or a row, given the cell for each series of each variant.
-	cells := func(settings []string, from, length Cell, of func(*reports.Entry, *timeSeries) Cell) []Cell {
+	cells := func(settings []string, from, length Cell, of func(*overview.Entry, *timeSeries) Cell) []Cell {
 		block := func(all []*timeSeries) (cells []Cell) {
 			for _, v := range variants {
 				for _, series := range all {
@@ -233,7 +234,7 @@ func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 		return slices.Concat(plainRow(settings...).Cells, []Cell{from}, block(released), []Cell{length}, block(appended))
 	}
 	t := Table{Left: len(s.Overview.Heads)}
-	t.Heads = cells(s.Overview.Heads, Cell{"interval start", "from_ns"}, Cell{"interval length", "step_ns"}, func(v *reports.Entry, series *timeSeries) Cell {
+	t.Heads = cells(s.Overview.Heads, Cell{"interval start", "from_ns"}, Cell{"interval length", "step_ns"}, func(v *overview.Entry, series *timeSeries) Cell {
 		return Cell{displayName(v) + " " + series.head.Shown, v.Name + " " + series.head.Raw}
 	})
 	// Runs of different lengths have steps of different lengths, and each length has its own rows.
@@ -249,7 +250,7 @@ func (s *Set) timeTable(conf *configuration, appended []*timeSeries) Table {
 				break
 			}
 			from := timeOrigin(runs[0]) + int64(j)*step
-			t.Rows = append(t.Rows, Row{Runs: runs, Cells: cells(conf.cells, timeCell(from), timeCell(step), func(v *reports.Entry, series *timeSeries) Cell {
+			t.Rows = append(t.Rows, Row{Runs: runs, Cells: cells(conf.cells, timeCell(from), timeCell(step), func(v *overview.Entry, series *timeSeries) Cell {
 				if !slices.Contains(runs, v.Runs[0]) {
 					return Cell{}
 				}

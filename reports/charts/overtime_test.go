@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
-	"interleave/reports"
 	"interleave/reports/result"
 )
 
@@ -18,7 +18,7 @@ func TestTimeSeriesShowASeedThatCollapses(t *testing.T) {
 		r.OverTime = result.OverTime{StepNS: 1e9, Commits: []uint64{1}, Aborts: []uint64{0}, Arrivals: []uint64{2}, Backlog: []uint64{1}}
 		runs = append(runs, r)
 	}
-	chart := New(reports.NewOverview(runs)).OverTime()[0].Charts[1]
+	chart := New(overview.New(runs)).OverTime()[0].Charts[1]
 	if text := fmt.Sprint(chart.Description()); chart.Title != "Backlog (requests), seed 2" || !strings.Contains(text, "1 of 3 seeds") {
 		t.Errorf("%s: %s; want seed 2, with its caveat", chart.Title, text)
 	}

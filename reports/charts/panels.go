@@ -7,8 +7,8 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/names"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/ranktext"
-	"interleave/reports"
 )
 
 // panel holds the configurations that one chart shows: either several along an axis, or a single one.
@@ -88,7 +88,7 @@ func (s *Set) columnOf(a dimension.Axis) []column {
 	if a.Dimension == dimension.Keys {
 		key = name
 	}
-	return []column{{plain(name), func(v *reports.Entry) Cell { return plain(v.Runs[0].Setting(key)) }}}
+	return []column{{plain(name), func(v *overview.Entry) Cell { return plain(v.Runs[0].Setting(key)) }}}
 }
 
 // axisNotes returns the footnotes that explain the rings, and say what else changes along the axis, and what does not.

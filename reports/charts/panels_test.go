@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 )
 
@@ -20,7 +21,7 @@ func TestMultiHomeIsAnAxis(t *testing.T) {
 		}
 	}
 	var got []string
-	for _, p := range New(reports.NewOverview(all)).panels {
+	for _, p := range New(overview.New(all)).panels {
 		got = append(got, fmt.Sprint(p.title, ": ", p.axis.Name(), ticks(p.xs)))
 	}
 	want := []string{"workload-param foreign-home=0: multi-home[0 0.2 0.5]", "workload-param foreign-home=0.1: multi-home[0 0.2 0.5]"}
@@ -39,7 +40,7 @@ func TestSettingThatFollowsTheWorkloadIsNoAxis(t *testing.T) {
 			})
 		}
 	}
-	if got := reports.NewOverview(all).View.Axis.Name(); got != "rate" {
+	if got := overview.New(all).View.Axis.Name(); got != "rate" {
 		t.Errorf("got the axis %q, want rate", got)
 	}
 }

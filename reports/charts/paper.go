@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/seriesstyle"
-	"interleave/reports"
 )
 
 // ForPaper is like New, for charts that are exported with Chart.Figure. They have the width that the layout asks for,
 // and the names that the literature has for the protocols.
-func ForPaper(o *reports.Overview) *Set {
+func ForPaper(o *overview.Overview) *Set {
 	var layout dimension.Layout
 	if o.View != nil {
 		layout = o.View.Layout
@@ -24,7 +24,7 @@ func ForPaper(o *reports.Overview) *Set {
 // protocols elsewhere in a paper. It makes an exception for many variants along an x-axis, which only a legend names.
 func (s *Set) keepProtocolColour() {
 	protocol := s.confs[0].Variants[0].Runs[0].Protocol()
-	several := anyVariant(func(v *reports.Entry) bool { return v.Runs[0].Protocol() != protocol }, s.confs...)
+	several := anyVariant(func(v *overview.Entry) bool { return v.Runs[0].Protocol() != protocol }, s.confs...)
 	crowded := len(s.Protocols) > seriesstyle.MaxVariants && slices.ContainsFunc(s.panels, func(p panel) bool { return p.xs != nil })
 	if several || crowded {
 		return

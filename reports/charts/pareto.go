@@ -10,8 +10,8 @@ import (
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
-	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // pareto plots by two metrics every configuration that the tuner did not reject, with the Pareto front of each
@@ -92,7 +92,7 @@ func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Sc
 		}
 		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			if v, ok := config.Metrics[m.Name]; ok {
-				ends := plot.Symmetric(reports.Interval(v))
+				ends := plot.Symmetric(result.Interval(v))
 				least, most = min(least, ends.Floor()), max(most, ends.High)
 			}
 		}

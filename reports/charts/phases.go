@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/draw"
@@ -28,16 +29,16 @@ type phaseSeries struct {
 }
 
 var (
-	phaseThroughput = &phaseSeries{"commits", "Throughput", "txn/s", "throughput", rank.ByThroughput, reports.FormatRate, func(o *result.OverTime, i int) (float64, bool) {
+	phaseThroughput = &phaseSeries{"commits", "Throughput", "txn/s", "throughput", rank.ByThroughput, units.Rate, func(o *result.OverTime, i int) (float64, bool) {
 		return 1e9 * stats.Ratio(o.Commits[i], o.StepNS), true
 	}}
 	phaseAborts = &phaseSeries{"aborts", "Abort rate", "%", "abort_ratio", rank.ByAbortRate, units.Percent, func(o *result.OverTime, i int) (float64, bool) {
 		return stats.Ratio(o.Aborts[i], o.Aborts[i]+o.Commits[i]), o.Aborts[i]+o.Commits[i] > 0
 	}}
-	phaseLatency = &phaseSeries{"latency", "Mean latency", "", "latency_mean_ns", rank.ByMetric(result.MeanLatencyMetric.Metric), reports.FormatTime, func(o *result.OverTime, i int) (float64, bool) {
+	phaseLatency = &phaseSeries{"latency", "Mean latency", "", "latency_mean_ns", rank.ByMetric(result.MeanLatencyMetric.Metric), func(ns float64) string { return units.Time(int64(ns)) }, func(o *result.OverTime, i int) (float64, bool) {
 		return float64(o.LatencyNS[i]), o.LatencyNS[i] > 0
 	}}
-	phaseBacklog = &phaseSeries{"backlog", "Backlog", "requests", "backlog", rank.ByThroughput, reports.FormatRate, func(o *result.OverTime, i int) (float64, bool) {
+	phaseBacklog = &phaseSeries{"backlog", "Backlog", "requests", "backlog", rank.ByThroughput, units.Rate, func(o *result.OverTime, i int) (float64, bool) {
 		if o.Backlog == nil {
 			return 0, false
 		}
@@ -45,7 +46,7 @@ var (
 	}}
 )
 
-func changesOverTime(v *reports.Entry) bool { return v.Runs[0].ChangesOverTime() }
+func changesOverTime(v *overview.Entry) bool { return v.Runs[0].ChangesOverTime() }
 
 // ShowsPhases reports whether the time series have phases, and are thus the main charts.
 func (s *Set) ShowsPhases() bool { return anyVariant(changesOverTime, s.confs...) }
@@ -56,7 +57,7 @@ type phaseStep struct {
 	from, length int64
 }
 
-func stepsOf(v *reports.Entry) (all []phaseStep) {
+func stepsOf(v *overview.Entry) (all []phaseStep) {
 	for i, p := range v.Runs[0].Phases {
 		for j := range p.OverTime.Commits {
 			if slices.ContainsFunc(v.Runs, func(r *reports.Result) bool { return j >= len(r.Phases[i].OverTime.Commits) }) {
@@ -69,7 +70,7 @@ func stepsOf(v *reports.Entry) (all []phaseStep) {
 }
 
 // estimate returns the mean over the seeds. Two seeds get no interval, because it would be 13 standard errors wide.
-func (t *phaseSeries) estimate(v *reports.Entry, at phaseStep) (_ result.Interval, defined bool) {
+func (t *phaseSeries) estimate(v *overview.Entry, at phaseStep) (_ result.Interval, defined bool) {
 	var values []float64
 	for _, r := range v.Runs {
 		if value, ok := t.of(&r.Phases[at.phase].OverTime, at.index); ok {
@@ -84,7 +85,7 @@ func (t *phaseSeries) estimate(v *reports.Entry, at phaseStep) (_ result.Interva
 }
 
 // points returns the line of a variant. A backlog is drawn at the end of its step, and the other values in the middle.
-func (t *phaseSeries) points(v *reports.Entry) (all []point) {
+func (t *phaseSeries) points(v *overview.Entry) (all []point) {
 	begins := true
 	for _, at := range stepsOf(v) {
 		i, defined := t.estimate(v, at)
@@ -104,7 +105,7 @@ func (t *phaseSeries) points(v *reports.Entry) (all []point) {
 func (s *Set) phaseGroups() (groups []Group) {
 	const most, protocols = 12, 8
 	for _, whole := range layout.Sampled(sampleCharts(s, s.confs), most) {
-		phased := slices.DeleteFunc(slices.Clone(whole.Variants), func(v reports.Entry) bool { return !changesOverTime(&v) })
+		phased := slices.DeleteFunc(slices.Clone(whole.Variants), func(v overview.Entry) bool { return !changesOverTime(&v) })
 		if len(phased) == 0 {
 			continue
 		}

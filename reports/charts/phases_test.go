@@ -4,14 +4,14 @@ import (
 	"math"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
-	"interleave/reports"
 	"interleave/reports/result"
 )
 
 func TestPhaseSeriesAreMeansOverSeeds(t *testing.T) {
 	runs := []*result.Result{fake.Phased("2pl", 1, 900, 100), fake.Phased("2pl", 2, 1000, 200), fake.Phased("2pl", 3, 1100, 300)}
-	s := New(reports.NewOverview(runs))
+	s := New(overview.New(runs))
 	v := &s.confs[0].Variants[0]
 	const half = 248.4 // t(0.975, 2) × 100 / √3
 	points := phaseThroughput.points(v)
@@ -35,7 +35,7 @@ func TestPhaseSeriesAreMeansOverSeeds(t *testing.T) {
 func TestPhaseSeriesEndWithTheShortestRun(t *testing.T) {
 	stalled := fake.Phased("2pl", 2, 1000, 200)
 	stalled.Phases[1].OverTime = result.OverTime{}
-	s := New(reports.NewOverview([]*result.Result{fake.Phased("2pl", 1, 900, 100), stalled}))
+	s := New(overview.New([]*result.Result{fake.Phased("2pl", 1, 900, 100), stalled}))
 	if points := phaseThroughput.points(&s.confs[0].Variants[0]); len(points) != 2 || points[0].y != 950 {
 		t.Errorf("%+v, want two points at 950", points)
 	}

@@ -8,8 +8,10 @@ import (
 
 	"interleave/internal/analysis/percentile"
 	"interleave/internal/base/note"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // measuredCharts returns a line chart, a load curve and a CDF of one protocol, whose measurements have the given notes.
@@ -21,12 +23,12 @@ func measuredCharts(t *testing.T, notes ...note.Note) map[string]Chart {
 		pair[1].AddNotes(notes...)
 		for _, r := range pair {
 			r.Latency.MeanNS = 50
-			r.Classes = []reports.Class{{Name: "a", Committed: 500, LatencyHistogram: histogram}}
+			r.Classes = []result.Class{{Name: "a", Committed: 500, LatencyHistogram: histogram}}
 		}
 		results = append(results, pair...)
 	}
 	byKind := map[string]Chart{}
-	for _, c := range New(reports.Ranking{}.ChartOverview(results)).Selected([]string{"throughput", "load-curve", "latency-cdf"}) {
+	for _, c := range New(overview.Ranking{}.ChartOverview(results)).Selected([]string{"throughput", "load-curve", "latency-cdf"}) {
 		byKind[c.Kind] = c
 	}
 	if len(byKind) != 3 {
@@ -46,7 +48,7 @@ func TestOneStyleForEachKind(t *testing.T) {
 			t.Errorf("%s: the legend has %s and %s", kind, c.Legend[0].Text, c.Legend[1].Text)
 		}
 	}
-	bars := New(reports.Ranking{}.ChartOverview(fake.Measured("2pl", `"ops":1`, 100, 90))).Throughput(nil).SVG()
+	bars := New(overview.Ranking{}.ChartOverview(fake.Measured("2pl", `"ops":1`, 100, 90))).Throughput(nil).SVG()
 	if filled := strings.Index(bars, `"bar"`); filled < 0 || strings.Index(bars, `"bar hollow d1"`) < filled {
 		t.Errorf("want a filled bar, and then a hollow one:\n%s", bars)
 	}

@@ -5,8 +5,8 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
-	"interleave/reports"
 	"interleave/reports/result"
 )
 
@@ -47,7 +47,7 @@ func (s *Set) rankedFirst(others []measure) []measure {
 
 // Ranked is like Throughput, but charts the metric by which protocols are ranked. If scene is nil or has no value
 // for that metric, Ranked uses the first configuration that has a value.
-func (s *Set) Ranked(scene *reports.Scene) *Chart {
+func (s *Set) Ranked(scene *overview.Scene) *Chart {
 	conf := s.converted(scene)
 	if conf == nil || !anyVariant(isDefined, conf) {
 		if at := slices.IndexFunc(s.confs, func(x *configuration) bool { return anyVariant(isDefined, x) }); at >= 0 {

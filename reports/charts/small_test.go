@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 )
@@ -27,7 +28,7 @@ func TestMainHasFourSmallCharts(t *testing.T) {
 		"starved":    "starved throughput abort_ratio latency_p99_ns",
 		"p50":        "latency_p50_ns throughput abort_ratio latency_p99_ns",
 	} {
-		by, err := reports.RankBy(name)
+		by, err := overview.RankBy(name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -47,7 +48,7 @@ func TestMainHasFourSmallCharts(t *testing.T) {
 }
 
 func TestByClass(t *testing.T) {
-	g := New(reports.NewOverview([]*reports.Result{halfOfHundred("occ", 0)})).ByClass(0)[0]
+	g := New(overview.New([]*reports.Result{halfOfHundred("occ", 0)})).ByClass(0)[0]
 	if want := "throughput_short latency_p99_ns_short starved_short throughput_long starved_long"; titlesOf(g) != want { // long has no commit, and so no latency
 		t.Errorf("got %s, want %s", titlesOf(g), want)
 	}
@@ -56,7 +57,7 @@ func TestByClass(t *testing.T) {
 func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
 	ring := regexp.MustCompile(`<path class="range" d="[^"]*a8 8 .*?<title>([^:]*)`)
 	for setting, want := range map[string][]string{"mpl": {"a, mpl 1", "b, mpl 2"}, "ops": nil} { // order: each is tried alone
-		s := ForPaper(reports.Ranking{}.ChartOverview(fake.TwoProtocols(setting, 20, 90, 40))) // a is flat
+		s := ForPaper(overview.Ranking{}.ChartOverview(fake.TwoProtocols(setting, 20, 90, 40))) // a is flat
 		for _, c := range []Chart{s.Main(0)[0].Charts[0], s.All()[0]} {
 			var got []string
 			for _, m := range ring.FindAllStringSubmatch(c.SVG(), -1) {
@@ -72,7 +73,7 @@ func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
 func TestAPanelWithoutDeadlinesHasNoEmptyChart(t *testing.T) {
 	with, without := fake.WithDeadline("2pl", time.Second, 9000, 9000), fake.Point("2pl", `"deadline":"none"`, 1, 100, 1)
 	with.Spec, without.Classes = []byte(`{"protocol":"2pl","deadline":"1s","seed":1}`), halfOfHundred("", 0).Classes
-	groups := New(reports.Ranking{}.WithLayout(dimension.Layout{X: "protocol"}).ChartOverview([]*reports.Result{with, without})).Main(0)
+	groups := New(overview.Ranking{}.WithLayout(dimension.Layout{X: "protocol"}).ChartOverview([]*reports.Result{with, without})).Main(0)
 	for _, g := range groups {
 		for _, c := range g.Charts {
 			if cells := c.Data.Rows[0].Cells; cells[len(cells)-2].Raw == "" {
@@ -91,7 +92,7 @@ func TestPanelsHaveTheLargestLeadAndOneOrder(t *testing.T) {
 	for _, r := range runs {
 		r.Classes, r.Breakdown[0] = halfOfHundred("", 0).Classes[:1], 1e6
 	}
-	s := New(reports.Ranking{}.ChartOverview(runs))
+	s := New(overview.Ranking{}.ChartOverview(runs))
 	var shown []string
 	for _, g := range s.LatencyCDFs() {
 		shown = append(shown, g.Title)

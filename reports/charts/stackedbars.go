@@ -5,8 +5,9 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/label"
-	"interleave/reports"
+	"interleave/internal/render/overview"
 	"interleave/reports/draw"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -17,7 +18,7 @@ import (
 type segment struct {
 	name, column string
 	fill         fill
-	of           func(*reports.Entry) float64 // returns the segment's share of a variant's bar
+	of           func(*overview.Entry) float64 // returns the segment's share of a variant's bar
 }
 
 // stackedBars describes a stacked bar chart.
@@ -34,8 +35,8 @@ type stackedBars struct {
 func (k *stackedBars) columns(more ...segment) []column {
 	all := []column{k.whole}
 	for _, p := range slices.Concat(k.parts, more) {
-		all = append(all, column{Cell{p.name, p.column}, func(v *reports.Entry) Cell {
-			return Cell{reports.FormatShare(p.of(v)), ftoa(p.of(v))}
+		all = append(all, column{Cell{p.name, p.column}, func(v *overview.Entry) Cell {
+			return Cell{units.Share(p.of(v)), ftoa(p.of(v))}
 		}})
 	}
 	return all
@@ -47,18 +48,18 @@ func (s *Set) Time() Group {
 	for p := range wire.NumParts {
 		parts = append(parts, segment{
 			label.Part(p), "breakdown_" + p.String(), latencyFills[p],
-			func(v *reports.Entry) float64 {
+			func(v *overview.Entry) float64 {
 				all := runset.MeanBreakdown(v.Runs)
 				return float64(all[p]) / float64(max(1, all.Sum()))
 			},
 		})
 	}
-	mean := column{Cell{"mean latency", "latency_mean_ns"}, func(v *reports.Entry) Cell {
+	mean := column{Cell{"mean latency", "latency_mean_ns"}, func(v *overview.Entry) Cell {
 		all := runset.MeanBreakdown(v.Runs)
 		if runset.Committed(v.Runs) == 0 || v.Runs[0].Measured != nil {
 			return Cell{"–", ""}
 		}
-		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
+		return Cell{units.Time(int64(all.Sum())), itoa(int(all.Sum()))}
 	}}
 	return s.stack(&stackedBars{"time", "Latency breakdown (%)", "Share of latency", rank.ByMetric(result.MeanLatencyMetric.Metric), mean, parts, "Aborted attempts include the lock waits within them"})
 }
@@ -70,16 +71,16 @@ func (s *Set) Reasons() Group {
 	for r := txnproto.NoReason + 1; r < txnproto.NumReasons; r++ {
 		predefined = append(predefined, r.String())
 	}
-	reasons := appendNew(reports.ReasonsIn(runsIn(s.confs...)), predefined, func(a, b string) bool { return a == b })
+	reasons := appendNew(result.ReasonsIn(runsIn(s.confs...)), predefined, func(a, b string) bool { return a == b })
 	for _, r := range reasons {
 		parts = append(parts, segment{
 			label.ReasonNamed(r), "aborts_" + r,
 			fill{},
-			func(v *reports.Entry) float64 { return runset.AbortShare(v.Runs, r) },
+			func(v *overview.Entry) float64 { return runset.AbortShare(v.Runs, r) },
 		})
 	}
-	all := column{Cell{"abort rate", "abort_ratio"}, func(v *reports.Entry) Cell {
-		return Cell{reports.FormatShare(v.AbortRatio.Mean), ftoa(v.AbortRatio.Mean)}
+	all := column{Cell{"abort rate", "abort_ratio"}, func(v *overview.Entry) Cell {
+		return Cell{units.Share(v.AbortRatio.Mean), ftoa(v.AbortRatio.Mean)}
 	}}
 	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", "Share of attempts", rank.ByAbortRate, all, parts, ""})
 }
@@ -144,7 +145,7 @@ func (s *Set) stackedBars(conf *configuration, k *stackedBars, most float64) (*d
 			if to-from < 0.2 {
 				continue
 			}
-			p.fill.draw(c, barBox(from, to, y), letter(j), displayName(v)+", "+p.name+": "+reports.FormatShare(share))
+			p.fill.draw(c, barBox(from, to, y), letter(j), displayName(v)+", "+p.name+": "+units.Share(share))
 		}
 		c.End()
 	}

@@ -8,7 +8,9 @@ import (
 
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
 	"interleave/internal/render/export"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/safecsv"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -79,18 +81,18 @@ func (t *Table) markAppended(n int) {
 
 // tableOrder puts named rows in their order, and the other variants in that of their names. A script may read a table by
 // position, so the order must not depend on the results.
-func tableOrder(a, b *reports.Entry) int {
+func tableOrder(a, b *overview.Entry) int {
 	return cmp.Or(cmp.Compare(runset.RowPosition(a.Runs[0]), runset.RowPosition(b.Runs[0])), cmp.Compare(a.Name, b.Name))
 }
 
-func (conf *configuration) inTableOrder() []*reports.Entry {
+func (conf *configuration) inTableOrder() []*overview.Entry {
 	return slices.SortedFunc(slices.Values(variantsIn(conf)), tableOrder)
 }
 
 // column is a column of a table that has a row for each protocol.
 type column struct {
 	head Cell
-	of   func(*reports.Entry) Cell
+	of   func(*overview.Entry) Cell
 }
 
 // table makes a table with a row for each protocol in each configuration.
@@ -115,7 +117,7 @@ func (s *Set) table(confs []*configuration, columns []column) Table {
 }
 
 // row returns the start of a row: the cells that name its configuration and its protocol.
-func (s *Set) row(conf *configuration, v *reports.Entry) Row {
+func (s *Set) row(conf *configuration, v *overview.Entry) Row {
 	r := Row{Class: Tag(s.indexOf(v)), Runs: v.Runs, named: v.Runs[0].Row}
 	for i, value := range cmp.Or(conf.origins[v.Name], conf).cells {
 		if head := s.Overview.Heads[i]; head == dimension.WorkloadParam { // named rows may differ in some
@@ -132,17 +134,17 @@ func peakColumn(confs []*configuration) []column {
 	if !anyVariant(isAtPeak, confs...) {
 		return nil
 	}
-	return []column{{plain("load"), func(v *reports.Entry) Cell { return plain(runset.Clients(v.Runs[0])) }}}
+	return []column{{plain("load"), func(v *overview.Entry) Cell { return plain(runset.Clients(v.Runs[0])) }}}
 }
 
-func displayName(v *reports.Entry) string {
+func displayName(v *overview.Entry) string {
 	p := protocolOf(v)
 	return p.Shown()
 }
 
 func plain(text string) Cell { return Cell{text, text} }
 
-func timeCell(ns int64) Cell { return Cell{reports.FormatTime(float64(ns)), strconv.FormatInt(ns, 10)} }
+func timeCell(ns int64) Cell { return Cell{units.Time(int64(ns)), strconv.FormatInt(ns, 10)} }
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
@@ -154,7 +156,7 @@ func (m *measure) heads() []Cell {
 }
 
 // cells returns the cells below those headings.
-func (m *measure) cells(v reports.Interval, defined bool) []Cell {
+func (m *measure) cells(v result.Interval, defined bool) []Cell {
 	cells := []Cell{{"–", ""}, {"–", ""}}
 	if defined {
 		cells[0] = Cell{m.text(v.Mean), ftoa(v.Mean)}
@@ -168,7 +170,7 @@ func (m *measure) cells(v reports.Interval, defined bool) []Cell {
 // columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
 	return []column{
-		{m.heads()[0], func(v *reports.Entry) Cell { return Cell{m.value(v), m.cells(m.of(v))[0].Raw} }},
-		{m.heads()[1], func(v *reports.Entry) Cell { return m.cells(m.of(v))[1] }},
+		{m.heads()[0], func(v *overview.Entry) Cell { return Cell{m.value(v), m.cells(m.of(v))[0].Raw} }},
+		{m.heads()[1], func(v *overview.Entry) Cell { return m.cells(m.of(v))[1] }},
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"interleave/internal/render/plot"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/tunetext"
-	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 // Tuning draws the result of simulate tune, with a group for each scenario: the curves of a single setting, default
@@ -146,7 +146,7 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 			c.Box(class, min(x.At(0), x.At(v.Mean)), y-barHeight/2, max(math.Abs(x.At(v.Mean)-x.At(0)), 0.5), barHeight)
 		}
 		if v := b.value; v != nil {
-			drawErrorBar(c, "range", plot.Symmetric(reports.Interval(*v)), x.Scale, y)
+			drawErrorBar(c, "range", plot.Symmetric(result.Interval(*v)), x.Scale, y)
 		}
 		c.End()
 	}

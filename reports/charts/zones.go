@@ -5,7 +5,8 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
-	"interleave/reports"
+	"interleave/internal/render/overview"
+	"interleave/reports/result"
 )
 
 // Zones is the table of latency by client zone and by locality, and of the bytes between zones. It has no rows if
@@ -27,7 +28,7 @@ func (s *Set) Zones() Table {
 			}
 		}
 	}
-	known := reports.KnownMetrics()
+	known := result.KnownMetrics()
 	columns := []column{meanColumn("bytes between zones per commit", known.MustParse("cross_zone_bytes_per_commit"))}
 	for _, statistic := range []string{"p50", "p99"} {
 		for _, name := range localities {
@@ -48,7 +49,7 @@ func meanColumn(title string, m metric.Metric) column {
 	if m.Class != metric.All {
 		name = m.Class + "." + name
 	}
-	return column{Cell{title, name}, func(v *reports.Entry) Cell {
+	return column{Cell{title, name}, func(v *overview.Entry) Cell {
 		if mean, ok := metric.Mean(m, v.Runs); ok {
 			return Cell{m.Format(mean), strconv.FormatFloat(mean, 'f', -1, 64)}
 		}

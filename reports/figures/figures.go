@@ -17,6 +17,7 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 
 	"interleave/internal/render/caption"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -32,12 +33,12 @@ type File struct{ Name, Text string }
 // Files returns the figures for one or more results. kinds selects among charts.Kinds; if it is empty, all kinds
 // are drawn. The last file has their captions.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
-	return RankedFiles(results, reports.Ranking{}, kinds...)
+	return RankedFiles(results, overview.Ranking{}, kinds...)
 }
 
 // RankedFiles is like Files, but orders the protocols by the given ranking. Unless the ranking is the default, it
 // also draws the charts of the ranking's metric.
-func RankedFiles(results []*reports.Result, by reports.Ranking, kinds ...string) ([]File, error) {
+func RankedFiles(results []*reports.Result, by overview.Ranking, kinds ...string) ([]File, error) {
 	return filesOf(selected(results, by, kinds), caption.SweepFile)
 }
 
@@ -64,7 +65,7 @@ func filesOf(all []charts.Chart, captionsFile string) ([]File, error) {
 	return append(out, File{captionsFile, caption.Text(captions)}), nil
 }
 
-func selected(results []*reports.Result, by reports.Ranking, kinds []string) []charts.Chart {
+func selected(results []*reports.Result, by overview.Ranking, kinds []string) []charts.Chart {
 	return charts.ForPaper(by.ChartOverview(results)).Selected(kinds)
 }
 

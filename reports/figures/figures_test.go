@@ -27,12 +27,12 @@ func results(t *testing.T) []*reports.Result {
 			}
 			all = append(all, &reports.Result{
 				Spec: spec, Command: "simulate run --protocol " + protocol, Digest: fmt.Sprintf("d%d%d", i, j), Verdict: reports.VerdictOK,
-				Isolation: reports.Isolation{Promised: []string{"serializable", "snapshot isolation"}[j]},
+				Isolation: result.Isolation{Promised: []string{"serializable", "snapshot isolation"}[j]},
 				Committed: 100, Throughput: float64(1000 - 300*i + 50*j), AbortRatio: 0.25, Aborts: map[string]uint64{"deadlock": 25},
-				Latency: reports.Latency{Count: 100, P99NS: int64(1+i) * 2e6, SumNS: 5e8}, Breakdown: reports.Breakdown{1e8, 0, 0, 4e8},
-				Classes:     []reports.Class{{AttemptsDone: 100, LatencyHistogram: percentile.Of(1e6, 2e6).Encode()}},
-				HottestKeys: []reports.HotKey{{Key: 7, Waits: 5, Aborts: 25}},
-				OverTime:    reports.OverTime{StepNS: 1e7, Commits: []uint64{40, 60}, Aborts: []uint64{20, 5}},
+				Latency: result.Latency{Count: 100, P99NS: int64(1+i) * 2e6, SumNS: 5e8}, Breakdown: result.Breakdown{1e8, 0, 0, 4e8},
+				Classes:     []result.Class{{AttemptsDone: 100, LatencyHistogram: percentile.Of(1e6, 2e6).Encode()}},
+				HottestKeys: []result.HotKey{{Key: 7, Waits: 5, Aborts: 25}},
+				OverTime:    result.OverTime{StepNS: 1e7, Commits: []uint64{40, 60}, Aborts: []uint64{20, 5}},
 			})
 		}
 	}
@@ -110,7 +110,7 @@ func TestFilesByClass(t *testing.T) {
 	for i, victim := range []string{"fewest-locks", "most-often-spared"} {
 		for _, r := range results(t)[:1] {
 			r.Spec = fmt.Appendf(nil, `{"protocol":"2pl","param":{"2pl.victim":%q,"2pl.detect":"interval"},"seed":1}`, victim)
-			r.Classes = []reports.Class{{Name: "short", Committed: 90}, {Name: "long", Committed: 10, Starved: uint64(i), Latency: reports.Latency{P99NS: 5e9}}}
+			r.Classes = []result.Class{{Name: "short", Committed: 90}, {Name: "long", Committed: 10, Starved: uint64(i), Latency: result.Latency{P99NS: 5e9}}}
 			all = append(all, r)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/text/unicode/norm"
 
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -49,7 +50,7 @@ func textString(text string) string {
 // font covers Latin, Greek and Cyrillic.
 func MissingGlyphs(results []*reports.Result, kinds ...string) string {
 	var check glyphCheck
-	for _, c := range selected(results, reports.Ranking{}, kinds) {
+	for _, c := range selected(results, overview.Ranking{}, kinds) {
 		canvas, _ := c.Figure()
 		canvas.Print(&check)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 func TestClassNamesInAnyScript(t *testing.T) {
@@ -15,7 +15,7 @@ func TestClassNamesInAnyScript(t *testing.T) {
 	for _, r := range all {
 		r.Classes = nil
 		for _, name := range []string{"Жλé□", "жλé", "長長🙂"} {
-			r.Classes = append(r.Classes, reports.Class{Name: name, Latency: r.Latency})
+			r.Classes = append(r.Classes, result.Class{Name: name, Latency: r.Latency})
 		}
 	}
 	if missing := MissingGlyphs(all); missing != "長🙂" {

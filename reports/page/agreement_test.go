@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/dimension"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/sequence"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
@@ -77,7 +78,7 @@ func TestChartsDrawTheNumbersOfTheTable(t *testing.T) {
 		{"mpl", []string{"theta 0.3 0.9", "mpl 1 2 4 8"}, true, 6, 3},
 	} {
 		var b strings.Builder
-		runs, by := crossed(c.axes...), reports.Ranking{}.WithLayout(dimension.Layout{X: c.x})
+		runs, by := crossed(c.axes...), overview.Ranking{}.WithLayout(dimension.Layout{X: c.x})
 		if err := WriteWith(&b, runs, nil, About{}, by, nil, sequence.Examples{}); err != nil {
 			t.Fatal(err)
 		}
@@ -95,7 +96,7 @@ func TestChartsDrawTheNumbersOfTheTable(t *testing.T) {
 }
 
 func TestTheFigureOfTheBestValuesListsThem(t *testing.T) {
-	figure := charts.ForPaper(reports.Ranking{}.ChartOverview(crossed("theta 0.3 0.6 0.9", "clients 1 4 16 64"))).All()[0]
+	figure := charts.ForPaper(overview.Ranking{}.ChartOverview(crossed("theta 0.3 0.6 0.9", "clients 1 4 16 64"))).All()[0]
 	if got, want := figure.FileName()+": "+figure.Caption(), "throughput-zipfian-keys-best: zipfian keys, with the optimal number of clients for each"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -11,6 +11,7 @@ import (
 	"interleave/internal/testutil/browser"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // open shows the page of a sweep of three protocols, and of others.
@@ -19,11 +20,11 @@ func open(t *testing.T, p *browser.Page, others ...string) {
 	var results []*reports.Result
 	for i, theta := range []float64{0, 0.5, 0.9} {
 		for _, name := range append([]string{"2pl", "to", "occ"}, others...) {
-			r := result(name, "serializable", float64(1000-100*i), map[string]any{"theta": theta})
+			r := fakeResult(name, "serializable", float64(1000-100*i), map[string]any{"theta": theta})
 			if name == "occ" { // A click on markers that coincide would reach only the topmost.
 				r.Throughput -= 300
 			}
-			r.OverTime = reports.OverTime{StepNS: 1e8, Commits: []uint64{100, 50}, Aborts: []uint64{0, 10}}
+			r.OverTime = result.OverTime{StepNS: 1e8, Commits: []uint64{100, 50}, Aborts: []uint64{0, 10}}
 			results = append(results, r)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"interleave/internal/render/frame"
 	"interleave/internal/render/namedrows"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/sequence"
 	"interleave/internal/render/summary"
 	"interleave/reports"
@@ -26,18 +27,18 @@ type About struct{ Question, Source string }
 
 // Write writes the page for one or more results. clients is the timeline, or nil.
 func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About) error {
-	return WriteRanked(w, results, clients, about, reports.Ranking{})
+	return WriteRanked(w, results, clients, about, overview.Ranking{})
 }
 
 // WriteRanked is like Write, but ranks the protocols by the given metric. The first chart of the page shows that
 // metric.
-func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking) error {
+func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking) error {
 	return WriteWith(w, results, clients, about, by, nil, sequence.Examples{})
 }
 
 // WriteWith is like WriteRanked, with two additions. If rows gives an experiment's names for its protocol
 // variants, the tables of those variants are the first section. The sequence charts in examples get their own section.
-func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
+func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
 	results = namedrows.Name(rows, results)
 	overview := by.ChartOverview(results)
 	r := newReport(charts.New(overview), results)

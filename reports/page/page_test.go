@@ -11,15 +11,16 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/txnproto/wire"
 )
 
-// result is one of a made run with the settings given.
-func result(protocol, promised string, throughput float64, settings map[string]any) *reports.Result {
+// fakeResult returns the result of a made-up run with the given settings.
+func fakeResult(protocol, promised string, throughput float64, settings map[string]any) *reports.Result {
 	all := map[string]any{"workload": "ycsb", "protocol": protocol, "distribution": "zipfian", "theta": 0.8, "seed": 1}
 	for name, v := range settings { // order: into a map
 		all[name] = v
@@ -30,11 +31,11 @@ func result(protocol, promised string, throughput float64, settings map[string]a
 	}
 	r := &reports.Result{
 		Spec: spec, Command: "simulate run --protocol " + protocol, Digest: "d1" + protocol, Verdict: reports.VerdictOK,
-		Isolation: reports.Isolation{Promised: promised, Found: promised},
+		Isolation: result.Isolation{Promised: promised, Found: promised},
 		Committed: 100, Throughput: throughput, AbortRatio: 0.25, Aborts: map[string]uint64{"deadlock": 25},
-		Latency:    reports.Latency{Count: 100, MeanNS: 5e6, P99NS: 3e7, SumNS: 5e8},
-		Classes:    []reports.Class{{Name: "all", AttemptsDone: 100}},
-		Confidence: reports.Confidence{Batches: 20, Throughput: reports.Interval{Mean: throughput, Half: 10}, AbortRatio: reports.Interval{Mean: 0.25, Half: 0.01}},
+		Latency:    result.Latency{Count: 100, MeanNS: 5e6, P99NS: 3e7, SumNS: 5e8},
+		Classes:    []result.Class{{Name: "all", AttemptsDone: 100}},
+		Confidence: result.Confidence{Batches: 20, Throughput: result.Interval{Mean: throughput, Half: 10}, AbortRatio: result.Interval{Mean: 0.25, Half: 0.01}},
 	}
 	r.Breakdown[wire.PartNetwork], r.Breakdown[wire.PartLockWait] = 1e8, 4e8
 	return r
@@ -75,9 +76,9 @@ func TestBars(t *testing.T) {
 	var results []*reports.Result
 	for _, d := range []string{"uniform", "zipfian"} {
 		results = append(results,
-			result("2pl", "serializable", 1000, map[string]any{"distribution": d}),
-			result("occ", "serializable", 800, map[string]any{"distribution": d}),
-			result("si", "snapshot isolation", 1200, map[string]any{"distribution": d}))
+			fakeResult("2pl", "serializable", 1000, map[string]any{"distribution": d}),
+			fakeResult("occ", "serializable", 800, map[string]any{"distribution": d}),
+			fakeResult("si", "snapshot isolation", 1200, map[string]any{"distribution": d}))
 	}
 	page := write(t, results)
 	if page != write(t, results) {
@@ -108,11 +109,11 @@ func TestFirstScreenHasTheFourMetrics(t *testing.T) {
 	var results []*reports.Result
 	for _, theta := range []float64{0, 0.9} {
 		for _, protocol := range []string{"2pl", "occ"} {
-			r := result(protocol, "serializable", 1000, map[string]any{"theta": theta})
+			r := fakeResult(protocol, "serializable", 1000, map[string]any{"theta": theta})
 			if theta > 0 && protocol == "occ" {
 				r.Throughput, r.Latency.P99NS, r.Starved = 2000, 9e7, 0.1
 			}
-			r.Confidence.P99NS, r.Confidence.Starved = &reports.Interval{Half: 1e6}, &reports.Interval{Half: 0.01}
+			r.Confidence.P99NS, r.Confidence.Starved = &result.Interval{Half: 1e6}, &result.Interval{Half: 0.01}
 			r.StarvedCount = uint64(100 * r.Starved)
 			r.Classes[0].Committed, r.Classes[0].Starved = 100, r.StarvedCount
 			results = append(results, r)
@@ -137,7 +138,7 @@ func TestLines(t *testing.T) {
 		var results []*reports.Result
 		for _, v := range []any{values[2], values[0], values[1]} {
 			results = append(results,
-				result("2pl", "serializable", 1000, map[string]any{name: v}), result("occ", "serializable", 0, map[string]any{name: v}))
+				fakeResult("2pl", "serializable", 1000, map[string]any{name: v}), fakeResult("occ", "serializable", 0, map[string]any{name: v}))
 		}
 		all := pictures(t, write(t, results))
 		var lines []string
@@ -163,7 +164,7 @@ func TestLines(t *testing.T) {
 // TestHostileNames: whatever a setting holds is text on the page.
 func TestHostileNames(t *testing.T) {
 	const hostile = `</svg><script>alert("1")</script>&'`
-	results := []*reports.Result{result(hostile, "serializable", 10, nil), result("2pl", "serializable", 1000, map[string]any{"workload": hostile})}
+	results := []*reports.Result{fakeResult(hostile, "serializable", 10, nil), fakeResult("2pl", "serializable", 1000, map[string]any{"workload": hostile})}
 	results[0].Command = hostile
 	fake.SetNotes(results[0], hostile)
 	page := write(t, results)
@@ -187,13 +188,13 @@ func TestNothingCommitted(t *testing.T) {
 func TestOpening(t *testing.T) {
 	uniform := map[string]any{"distribution": "uniform"}
 	results := []*reports.Result{
-		result("2pl", "serializable", 990, uniform), result("occ", "serializable", 900, uniform),
-		result("2pl", "serializable", 100, nil), result("occ", "serializable", 777, nil),
+		fakeResult("2pl", "serializable", 990, uniform), fakeResult("occ", "serializable", 900, uniform),
+		fakeResult("2pl", "serializable", 100, nil), fakeResult("occ", "serializable", 777, nil),
 	}
 	for _, r := range results {
 		r.WindowNS = 1e9
 	}
-	if plan := timeline.NewPlan(reports.NewOverview(results)); plan.Runs[0] != results[3] {
+	if plan := timeline.NewPlan(overview.New(results)); plan.Runs[0] != results[3] {
 		t.Errorf("the timeline starts with %s", plan.Runs[0].Spec)
 	}
 	first, _, _ := strings.Cut(write(t, results), "<nav")
@@ -203,9 +204,9 @@ func TestOpening(t *testing.T) {
 }
 
 func TestPeaksOpenWithTheirCurves(t *testing.T) {
-	peak := runresult.Peak{Clients: 8, Shape: runresult.PeakPlateau, Curve: []runresult.LoadPoint{{Clients: 8, Throughput: 900, MeanNS: 1e6, P99NS: 2e6}}}
-	peak.Limit, peak.Resource = runresult.LimitResource, "log disk"
-	page := write(t, []*reports.Result{result("2pl", "serializable", 1000, map[string]any{"clients": 8}).AtPeak(peak)})
+	peak := result.Peak{Clients: 8, Shape: result.PeakPlateau, Curve: []result.LoadPoint{{Clients: 8, Throughput: 900, MeanNS: 1e6, P99NS: 2e6}}}
+	peak.Limit, peak.Resource = result.LimitResource, "log disk"
+	page := write(t, []*reports.Result{fakeResult("2pl", "serializable", 1000, map[string]any{"clients": 8}).AtPeak(peak)})
 	if !strings.Contains(page, `<td class="text">log disk<td>8<td`) {
 		t.Error("no table has the limit and the load of the peak")
 	}
@@ -235,9 +236,9 @@ func TestCaveatsAreStatedOnce(t *testing.T) {
 }
 
 func TestNamedTablesMarkWeakerRows(t *testing.T) {
-	runs := []*reports.Result{result("2pl", "serializable", 100, nil), result("si", "snapshot-isolation", 200, nil)}
+	runs := []*reports.Result{fakeResult("2pl", "serializable", 100, nil), fakeResult("si", "snapshot-isolation", 200, nil)}
 	for i, r := range runs {
-		r.Row = &runresult.Row{Name: "row " + r.Protocol(), Position: i + 1, Definition: r.Protocol()}
+		r.Row = &result.Row{Name: "row " + r.Protocol(), Position: i + 1, Definition: r.Protocol()}
 	}
 	if page := write(t, runs); !strings.Contains(page, ">si *</td>") || !strings.Contains(page, ">2pl</td>") {
 		t.Error("want a mark on si alone")

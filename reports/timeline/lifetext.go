@@ -9,8 +9,8 @@ import (
 
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/render/label"
-	"interleave/reports"
 	"interleave/txnproto"
 )
 
@@ -156,7 +156,7 @@ const hang = 13
 
 // describeAttempt returns the lines that describe one attempt: its waits and its outcome.
 func (l *Life) describeAttempt(s layout.Styler, a *Attempt, all bool) []string {
-	lead := fmt.Sprintf("%8s %3d ", strings.ReplaceAll(reports.FormatTime(float64(a.Begin)), " ", noBreak), a.Number)
+	lead := fmt.Sprintf("%8s %3d ", strings.ReplaceAll(units.Time(int64(a.Begin)), " ", noBreak), a.Number)
 	var lines []string
 	for _, p := range l.events(s, a, all) {
 		lines = append(lines, fill(lead, strings.Repeat(" ", hang), p)...)

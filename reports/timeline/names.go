@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/units"
 	"interleave/internal/render/label"
-	"interleave/reports"
 	"interleave/txnproto"
 )
 
@@ -14,7 +14,7 @@ import (
 
 // plain formats a round duration without trailing zeros.
 func plain(d time.Duration) string {
-	text, unit, _ := strings.Cut(reports.FormatTime(float64(d)), " ")
+	text, unit, _ := strings.Cut(units.Time(int64(d)), " ")
 	if strings.Contains(text, ".") {
 		text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
 	}
@@ -95,7 +95,7 @@ func short(d time.Duration) string {
 	for d >= 100*digit {
 		digit *= 10
 	}
-	text, unit, _ := strings.Cut(reports.FormatTime(float64(d.Round(digit))), " ")
+	text, unit, _ := strings.Cut(units.Time(int64(d.Round(digit))), " ")
 	if whole, part, ok := strings.Cut(text, "."); ok && len(whole) > 1 {
 		text = whole
 	} else if ok {

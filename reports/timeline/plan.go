@@ -8,6 +8,9 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/sim/event"
 )
@@ -33,7 +36,7 @@ const (
 // NewPlan selects the runs for a timeline. With several protocols, it takes their runs in the configuration where
 // they differ most. With one protocol, it takes that protocol's runs in several configurations. It returns nil if
 // no run has a measurement window.
-func NewPlan(o *reports.Overview) *Plan {
+func NewPlan(o *overview.Overview) *Plan {
 	p := &Plan{}
 	if s := focus(o); s != nil {
 		for _, e := range layout.Sampled(s.Entries, maxRuns) {
@@ -43,7 +46,7 @@ func NewPlan(o *reports.Overview) *Plan {
 			}
 			p.add(name, &e)
 		}
-		p.title = cmp.Or(s.Label, s.Title, reports.Keys(s.Entries[0].Runs[0]))
+		p.title = cmp.Or(s.Label, s.Title, label.KeysOf(s.Entries[0].Runs[0]))
 	} else {
 		for _, s := range layout.Sampled(o.Scenes, maxRuns) {
 			name := cmp.Or(s.Entries[0].Label, s.Entries[0].Name)
@@ -63,13 +66,13 @@ func NewPlan(o *reports.Overview) *Plan {
 // focus returns the configuration that the timeline shows: the one with the largest relative difference in
 // throughput between protocols, preferring configurations with a run in steady state. It returns nil if no
 // configuration has protocols to compare.
-func focus(o *reports.Overview) *reports.Scene {
+func focus(o *overview.Overview) *overview.Scene {
 	const steadyBonus = 2 // the maximum of difference, so that steady state always takes precedence
-	var scene *reports.Scene
+	var scene *overview.Scene
 	most := 0.0
 	for i := range o.Scenes {
 		d := difference(&o.Scenes[i])
-		if d > 0 && slices.ContainsFunc(o.Scenes[i].Entries, func(e reports.Entry) bool { return !e.Unsteady }) {
+		if d > 0 && slices.ContainsFunc(o.Scenes[i].Entries, func(e overview.Entry) bool { return !e.Unsteady }) {
 			d += steadyBonus
 		}
 		if d > most {
@@ -81,7 +84,7 @@ func focus(o *reports.Overview) *reports.Scene {
 
 // difference returns 1 + (max - min) / max over the throughputs in a configuration, or 0 if there is nothing to
 // compare.
-func difference(s *reports.Scene) float64 {
+func difference(s *overview.Scene) float64 {
 	least, most := s.Entries[0].Throughput.Mean, s.Entries[0].Throughput.Mean
 	for i := range s.Entries {
 		least, most = min(least, s.Entries[i].Throughput.Mean), max(most, s.Entries[i].Throughput.Mean)
@@ -92,7 +95,7 @@ func difference(s *reports.Scene) float64 {
 	return 1 + (most-least)/most
 }
 
-func (p *Plan) add(name string, e *reports.Entry) {
+func (p *Plan) add(name string, e *overview.Entry) {
 	if r := e.Runs[0]; r.WindowNS > 0 {
 		p.Runs, p.names = append(p.Runs, r), append(p.names, name)
 		p.several = p.several || len(e.Runs) > 1
@@ -133,7 +136,7 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 	c := &Clients{From: p.From, To: p.To}
 	for i, r := range p.Runs {
 		n := clientsOf(r)
-		note := reports.FormatRate(r.Throughput) + " txn/s"
+		note := units.Rate(r.Throughput) + " txn/s"
 		if p.several {
 			note += ", seed " + r.Settings().Seed.String()
 		}

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/steady"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 )
 
@@ -40,7 +41,7 @@ func (s stage) throughput(settings []string) float64 {
 	if state := steady.Of(results...); state.Failure != nil || state.Has(outcome.Unstable) {
 		return 0
 	}
-	mean, _ := metric.Mean(reports.Ranking{}.Metric(), results)
+	mean, _ := metric.Mean(overview.Ranking{}.Metric(), results)
 	return mean
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/experiment/loadsearch"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 const limitHeader = "command,load,too_high,long_runs_that_hold,long_runs_ms,holds_10_percent_higher"
@@ -24,11 +25,11 @@ func checkLimit(d drawer) []string {
 		start = "clients=4"
 	}
 	// The bound is a multiple of the latency at a light load, so that every system has a limit.
-	name, known := d.one("p99", "p99", "mean"), reports.KnownMetrics()
+	name, known := d.one("p99", "p99", "mean"), result.KnownMetrics()
 	latency := known.MustParse(name)
 	light, _ := latency.Of(screening.run(append(slices.Clone(base), "clients=1"))[0])
 	text := fmt.Sprintf("%s > %.0fms", name, light*must(strconv.ParseFloat(d.one("3", "6", "12"), 64))/1e6)
-	condition := must(reports.ParseCondition(text))
+	condition := must(loadsearch.ParseCondition(text))
 
 	asked := append(slices.Clone(base), start)
 	s := specOf(asked...)

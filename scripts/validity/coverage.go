@@ -52,7 +52,7 @@ func (e coveredMetric) values(runs []*reports.Result) []float64 {
 }
 
 // interval returns what a command with these runs reports: the interval of a single run, or that over the seeds.
-func (e coveredMetric) interval(group []*reports.Result) (interval reports.Interval, known bool) {
+func (e coveredMetric) interval(group []*reports.Result) (interval result.Interval, known bool) {
 	if len(group) > 1 {
 		d := [metrics]result.Definition{result.ThroughputMetric, result.MeanLatencyMetric, result.P99Metric, result.StarvedMetric}[e]
 		interval = runset.MetricOver(&d.Metric, d.Class, group, e.values(group))
@@ -62,7 +62,7 @@ func (e coveredMetric) interval(group []*reports.Result) (interval reports.Inter
 	if own.Batches == 0 {
 		return interval, false
 	}
-	interval = [metrics]reports.Interval{own.Throughput, own.LatencyNS, *own.P99NS, *own.Starved}[e]
+	interval = [metrics]result.Interval{own.Throughput, own.LatencyNS, *own.P99NS, *own.Starved}[e]
 	interval.Mean = e.value(group[0])
 	return interval, interval.Known()
 }
@@ -149,7 +149,7 @@ func (c *coverage) addCommand(group []*reports.Result, truth reference) {
 	c.commands++
 	var known [metrics]bool
 	for e := range metrics {
-		var interval reports.Interval
+		var interval result.Interval
 		if interval, known[e] = e.interval(group); !known[e] {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
 
@@ -32,9 +33,9 @@ func abortsOf(class string) figure {
 	}}
 }
 
-func readers(r *reports.Result) *reports.Class { return classNamed(r, "reader") }
+func readers(r *reports.Result) *result.Class { return classNamed(r, "reader") }
 
-func classNamed(r *reports.Result, name string) *reports.Class {
+func classNamed(r *reports.Result, name string) *result.Class {
 	if k := r.Class(name); k != nil {
 		return k
 	}

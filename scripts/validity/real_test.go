@@ -11,6 +11,7 @@ import (
 
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 )
 
@@ -57,7 +58,7 @@ func TestImport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Measured = &reports.Measurement{System: "PostgreSQL 15", DelayNS: 5e6}
+	r.Measured = &result.Measurement{System: "PostgreSQL 15", DelayNS: 5e6}
 	var text bytes.Buffer
 	results, stored := filepath.Join(t.TempDir(), "results.json"), filepath.Join(t.TempDir(), "runs.csv")
 	if reports.WriteJSON(&text, []*reports.Result{r}, "") != nil || os.WriteFile(results, text.Bytes(), 0o666) != nil {

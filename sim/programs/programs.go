@@ -19,6 +19,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/base/input"
 	"interleave/reports"
 )
@@ -52,7 +53,7 @@ func isExecutable(file os.FileInfo) bool {
 }
 
 // Time is Compare for the speed alone. It also returns what the old and the new program wrote.
-func Time(ctx context.Context, old, new string, args []string, pairs int, progress func(pair int)) (speed reports.Speed, results [2][]*reports.Result, err error) {
+func Time(ctx context.Context, old, new string, args []string, pairs int, progress func(pair int)) (speed regress.Speed, results [2][]*reports.Result, err error) {
 	var took [2][]time.Duration
 	for pair := range pairs {
 		for i := range 2 {
@@ -71,7 +72,7 @@ func Time(ctx context.Context, old, new string, args []string, pairs int, progre
 			}
 		}
 		progress(pair)
-		if speed = reports.NewSpeed(took[0], took[1], results[0], results[1]); speed.Collapsed() {
+		if speed = regress.MeasureSpeed(took[0], took[1], results[0], results[1]); speed.Collapsed() {
 			break
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 )
@@ -19,9 +20,9 @@ type audit struct {
 // check adds the checks and their verdict to r, whose Isolation has the guaranteed level.
 func (a *audit) check(r *reports.Result) {
 	add := func(name string, verdict reports.Verdict, failure error) {
-		check := reports.Check{Name: name, Status: reports.CheckPassed}
+		check := result.Check{Name: name, Status: result.CheckPassed}
 		if failure != nil {
-			check.Status, check.Detail = reports.CheckFailed, failure.Error()
+			check.Status, check.Detail = result.CheckFailed, failure.Error()
 		}
 		if r.Checks = append(r.Checks, check); failure != nil && !r.Verdict.Failed() {
 			r.Verdict, r.Why = verdict, check.Detail
@@ -35,7 +36,7 @@ func (a *audit) check(r *reports.Result) {
 	}
 }
 
-func (a *audit) isolation(report *reports.Isolation) error {
+func (a *audit) isolation(report *result.Isolation) error {
 	level, err := history.ParseLevel(report.Promised)
 	if err != nil {
 		return err
@@ -57,7 +58,7 @@ func (a *audit) isolation(report *reports.Isolation) error {
 	found := recorder.Check()
 	report.Found, report.Exact, report.Transactions = found.Found.String(), found.Exact, uint64(found.Transactions)
 	for _, count := range found.Counts {
-		anomaly := reports.Anomaly{Name: count.Kind.String(), Count: uint64(count.N), AtLeast: count.AtLeast}
+		anomaly := result.Anomaly{Name: count.Kind.String(), Count: uint64(count.N), AtLeast: count.AtLeast}
 		for i := range found.Anomalies {
 			if found.Anomalies[i].Kind == count.Kind && anomaly.Cycle == nil {
 				anomaly.Cycle = strings.Split(strings.TrimSpace(found.Anomalies[i].Explain()), "\n")

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/workloads"
@@ -33,7 +34,7 @@ func TestAudit(t *testing.T) {
 		reports.VerdictDurability: {rows(90, 110, 1), rows(80, 120, 2), rows(90, 110, 1)},
 		reports.VerdictInvariant:  {rows(90, 110, 1), rows(80, 121, 2), rows(80, 121, 2)},
 	} {
-		r := &reports.Result{Verdict: reports.VerdictOK, Isolation: reports.Isolation{Promised: "serializable"}}
+		r := &reports.Result{Verdict: reports.VerdictOK, Isolation: result.Isolation{Promised: "serializable"}}
 		(&audit{bank, []commit{first, transfer(2, c.read, c.written)}, c.final}).check(r)
 		if r.Verdict != want {
 			t.Errorf("verdict %s (%s), want %s", r.Verdict, r.Why, want)

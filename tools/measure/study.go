@@ -17,6 +17,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/realcluster/machine"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -182,7 +183,7 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 	for i, p := range wave {
 		r := results[i]
 		r.Spec, r.FixedSettings, r.Command, r.Version = p.predicted.Spec, p.predicted.FixedSettings, s.command(p), sim.Version
-		r.Measured = &reports.Measurement{System: s.server, DelayNS: int64(p.delay), CPUUtilization: utilization}
+		r.Measured = &result.Measurement{System: s.server, DelayNS: int64(p.delay), CPUUtilization: utilization}
 		p.measured = r
 	}
 	return nil

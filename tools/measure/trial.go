@@ -24,7 +24,7 @@ type trial struct {
 	loop      *load.Loop
 	terminals []*terminal
 	commits   []commit // in order of time, including those outside the window
-	faults    []reports.Fault
+	faults    []result.Fault
 }
 
 // commit is a committed attempt as its client saw it.
@@ -101,7 +101,7 @@ func (t *trial) injectFaults(measuring context.Context) error {
 	}
 	f := plan[0]
 	target, heal := t.cluster.(faultInjector).inject(f)
-	record := reports.Fault{Name: f.Kind.Name + ":" + f.A.String(), Targets: target, FromNS: int64(f.At), ToNS: int64(t.run.Duration)}
+	record := result.Fault{Name: f.Kind.Name + ":" + f.A.String(), Targets: target, FromNS: int64(f.At), ToNS: int64(t.run.Duration)}
 	if f.Duration > 0 && pause(measuring, f.Duration) {
 		record.ToNS, err = int64(f.At+f.Duration), heal()
 	}
@@ -116,8 +116,8 @@ func (t *trial) complete(ctx context.Context, r, predicted *reports.Result) erro
 	if err != nil {
 		return err
 	}
-	r.Isolation = reports.Isolation{Promised: predicted.Isolation.Promised, Anomalies: []reports.Anomaly{}}
-	r.Resources = reports.Resources{Stations: []reports.Station{}, Messages: []reports.Traffic{}}
+	r.Isolation = result.Isolation{Promised: predicted.Isolation.Promised, Anomalies: []result.Anomaly{}}
+	r.Resources = result.Resources{Stations: []result.Station{}, Messages: []result.Traffic{}}
 	(&audit{t.workload, t.commits, final}).check(r)
 	if r.Committed+r.RolledBack+r.GivenUp == 0 && !r.Verdict.Failed() {
 		if r.Verdict, r.Why = reports.VerdictStalled, "no request completed in the measurement window"; r.AbortedAttempts > 0 {
@@ -132,16 +132,16 @@ func (t *trial) complete(ctx context.Context, r, predicted *reports.Result) erro
 
 // availability has the gaps between commits, from the fault until end, that reach the prediction's
 // threshold for an outage.
-func (t *trial) availability(end event.Time, predicted *reports.Result) *reports.Availability {
-	a := &reports.Availability{
-		Faults: t.faults, Outages: []reports.Outage{}, Failovers: []reports.Failover{},
+func (t *trial) availability(end event.Time, predicted *reports.Result) *result.Availability {
+	a := &result.Availability{
+		Faults: t.faults, Outages: []result.Outage{}, Failovers: []result.Failover{},
 		MinOutageNS: predicted.Availability.MinOutageNS, ElectionTimeoutNS: predicted.Availability.ElectionTimeoutNS,
 	}
 	previous := t.faults[0].FromNS
 	gapEnds := func(at event.Time) {
 		if now := int64(min(at, end)); now > previous {
 			if now-previous >= a.MinOutageNS {
-				a.Outages, a.UnavailableNS = append(a.Outages, reports.Outage{FromNS: previous, ToNS: now}), a.UnavailableNS+now-previous
+				a.Outages, a.UnavailableNS = append(a.Outages, result.Outage{FromNS: previous, ToNS: now}), a.UnavailableNS+now-previous
 			}
 			previous = now
 		}

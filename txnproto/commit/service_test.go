@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -118,7 +119,7 @@ func TestServiceCosts(t *testing.T) {
 	if got := time.Duration(r.Breakdown.Share(wire.PartTimestamp) * float64(r.Latency.MeanNS)); got.Round(time.Millisecond) != 25*time.Millisecond {
 		t.Errorf("a call takes %v, want 25ms", got)
 	}
-	if !slices.ContainsFunc(r.Resources.Messages, func(m reports.Traffic) bool { return m.Kind == "register" && m.Count >= 40 && m.Count <= 41 }) {
+	if !slices.ContainsFunc(r.Resources.Messages, func(m result.Traffic) bool { return m.Kind == "register" && m.Count >= 40 && m.Count <= 41 }) {
 		t.Errorf("messages: %+v, want 2 of kind register for each request", r.Resources.Messages)
 	}
 }

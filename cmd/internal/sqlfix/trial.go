@@ -11,11 +11,13 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -212,7 +214,7 @@ func (t *Trial) failsConcurrently(f *fix) bool {
 }
 
 // evaluate decides which fixes are correct.
-func (t *Trial) evaluate() []reports.Cure {
+func (t *Trial) evaluate() []rank.Fix {
 	// An anomaly at one isolation level is possible at the weaker ones, even if it did not occur.
 	broken := txnproto.DefaultLevel
 	for i := range t.fixes {
@@ -220,12 +222,12 @@ func (t *Trial) evaluate() []reports.Cure {
 			broken = max(broken, f.level)
 		}
 	}
-	var rows []reports.Cure
+	var rows []rank.Fix
 	for i := range t.fixes {
 		f := &t.fixes[i]
 		weaker := (i == 0 || f.level != txnproto.DefaultLevel) && f.level < broken
 		correct := !weaker && !f.result.Verdict.Failed() && !f.anomalous() && !t.failsConcurrently(f)
-		rows = append(rows, reports.Cure{Name: f.name, Right: correct, Result: f.result})
+		rows = append(rows, rank.Fix{Name: f.name, Right: correct, Result: f.result})
 	}
 	return rows
 }
@@ -241,7 +243,7 @@ func (t *Trial) recommendationText(width int) string {
 			deadlocking = append(deadlocking, row.Name)
 		}
 	}
-	best, _ := reports.WriteCuresAvoiding(&table, baseline.Protocol, rows, deadlocking, width) // Writing to memory cannot fail.
+	best, _ := summary.WriteFixes(&table, baseline.Protocol, rows, deadlocking, width) // Writing to memory cannot fail.
 	switch at := slices.IndexFunc(t.fixes, func(f fix) bool { return f.name == best }); {
 	case !rows[0].Right && !t.fixes[0].hasInvariant() && t.workload.SkipsLocked():
 		return table.String() + "\nThis advice may be unnecessary: SKIP LOCKED is not serializable by design.\nState what must be true with --invariant, and compare again.\n"

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 )
@@ -13,7 +14,7 @@ func TestOnlyAnomaliesCondemnWeakerLevels(t *testing.T) {
 		reports.VerdictVirtualTimeBound: true, reports.VerdictCutShort: true, reports.VerdictLivelocked: true, reports.VerdictInvariant: false,
 	} {
 		trial := Trial{fixes: []fix{
-			{result: &reports.Result{Verdict: reports.VerdictOK, Isolation: reports.Isolation{Found: history.Serializable.String()}}},
+			{result: &reports.Result{Verdict: reports.VerdictOK, Isolation: result.Isolation{Found: history.Serializable.String()}}},
 			{level: txnproto.Serializable, result: &reports.Result{Verdict: verdict}},
 		}}
 		if rows := trial.evaluate(); rows[0].Right != want || rows[1].Right {

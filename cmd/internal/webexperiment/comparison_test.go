@@ -11,6 +11,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/note"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/summary"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
@@ -76,7 +77,7 @@ func TestTheFirstPageHasTheValuesOfTheTable(t *testing.T) {
 	for i, r := range results {
 		r.Command = fmt.Sprint("simulate run --seed ", i) // It links a chart to its files.
 	}
-	v := comparisonView(results, charts.New(reports.Ranking{}.ChartOverview(results)).All(), &timelineLinks{listed: true})
+	v := comparisonView(results, charts.New(overview.Ranking{}.ChartOverview(results)).All(), &timelineLinks{listed: true})
 	p := v.Pages[v.Focus]
 	for i, line := range p.Charts[0].Lines {
 		row := v.Answer.Tables[0].Rows[i]

@@ -2,6 +2,7 @@ package webexperiment
 
 import (
 	"interleave/internal/experiment/loadsearch"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/result"
@@ -13,7 +14,7 @@ const maxGrowingCurves = 4
 // growingCurves draws the load curves of the searches for peak load, as far as they have been measured.
 type growingCurves struct {
 	planned []*reports.Result // of each job, without measurements
-	by      reports.Ranking
+	by      overview.Ranking
 }
 
 // draw returns a function that gives the chart of a planned run's configuration, or nil if it has no point yet.
@@ -31,11 +32,11 @@ func (g growingCurves) draw(searches []*loadsearch.Peak) func(planned *reports.R
 	if searched == nil {
 		return func(*reports.Result) *charts.Chart { return nil }
 	}
-	overview := g.by.ChartOverview(searched)
-	set, scenes := charts.New(overview), map[string]*reports.Scene{}
-	for i := range overview.Scenes {
-		for _, e := range overview.Scenes[i].Entries {
-			scenes[e.Runs[0].Command] = &overview.Scenes[i]
+	o := g.by.ChartOverview(searched)
+	set, scenes := charts.New(o), map[string]*overview.Scene{}
+	for i := range o.Scenes {
+		for _, e := range o.Scenes[i].Entries {
+			scenes[e.Runs[0].Command] = &o.Scenes[i]
 		}
 	}
 	return func(planned *reports.Result) *charts.Chart {

@@ -4,15 +4,15 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/render/overview"
 	"interleave/internal/testutil/fake"
-	"interleave/reports"
 	"interleave/reports/charts"
 )
 
 func TestEachCellLeadsToItsValues(t *testing.T) {
 	for _, picture := range [][]string{{"t=2", "2t="}, {"t=", "2t", "=2"}} { // Each setting is the x-axis once.
 		results := fake.Map(picture...)
-		v := comparisonView(results, nil, &timelineLinks{listed: true}, charts.New(reports.NewOverview(results)).Maps()...)
+		v := comparisonView(results, nil, &timelineLinks{listed: true}, charts.New(overview.New(results)).Maps()...)
 		if len(v.Maps) != 4 || !v.Answer.Mapped {
 			t.Fatalf("got %d maps", len(v.Maps))
 		}
@@ -41,7 +41,7 @@ func TestAutoSeedsAddBatches(t *testing.T) {
 
 func TestMetricOfALinkSelectsItsMap(t *testing.T) {
 	results := fake.Map("t=2", "2t=")
-	maps := charts.New(reports.NewOverview(results)).Maps()
+	maps := charts.New(overview.New(results)).Maps()
 	for name, want := range map[string]int{"": 0, "p99": 2, maps[1].Name: 1, maps[3].Name: 3, "p50": -1, "nonsense": -1} { // order: independent cases
 		v := comparisonView(results, nil, &timelineLinks{listed: true}, maps...)
 		v.selectMap(name, results)

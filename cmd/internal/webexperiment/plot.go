@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/steady"
 	"interleave/internal/render/caveattext"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -136,7 +137,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 			out.Worst = victimOf(runs, m.By.Metric().Class, label)
 		}
 		if out.Unsteady = p.isUnsteady(runs); out.Unsteady {
-			out.Text = reports.Doubt + out.Text
+			out.Text = prose.UnsteadyMark + out.Text
 		}
 	}
 	if out.Failed = hasFailed(runs); out.Failed {
@@ -170,7 +171,7 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 	}
 	note(ranktext.RingsNote(p.main[0].By), p.isRinged)
 	note("* "+ranktext.WeakerHeading, func(v rank.Variant) bool { return p.series.byID[v.ID].Weak })
-	note(reports.Doubt+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
+	note(prose.UnsteadyMark+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
 	note("× a run failed", func(v rank.Variant) bool { return panel.xs != nil && hasFailed(v.Runs) })
 	note("Each value is at its own peak load", isAtPeak)
 	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {

@@ -15,6 +15,7 @@ import (
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
@@ -69,8 +70,8 @@ func planSweep(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	return p, nil
 }
 
-func rankingOf(s *spec.Spec) reports.Ranking {
-	return reports.Ranking{}.WithLayout(htmlreport.Layout(s))
+func rankingOf(s *spec.Spec) overview.Ranking {
+	return overview.Ranking{}.WithLayout(htmlreport.Layout(s))
 }
 
 func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks) *outcome {
@@ -102,7 +103,7 @@ func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLi
 		if err != nil {
 			return err
 		}
-		return htmlreport.Write(w, s, results, pictures, reports.Ranking{})
+		return htmlreport.Write(w, s, results, pictures, overview.Ranking{})
 	})
 	o.offer(store.DataFile, "All data (CSV)", func(_ context.Context, w io.Writer) error { return reports.WriteCSV(w, results) })
 	o.offer(store.SpecFile, "Spec file", func(_ context.Context, w io.Writer) error {

@@ -13,8 +13,11 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
+	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -121,10 +124,10 @@ func TestSweepInAnyOrder(t *testing.T) {
 	}
 	// The points of a line are in the order of the axis, whatever the order of the runs.
 	p := s.View.Pages[0]
-	for _, scene := range reports.NewOverview(results).Scenes {
+	for _, scene := range overview.New(results).Scenes {
 		for _, e := range scene.Entries {
 			series, point := slices.Index([]string{"2pl", "occ"}, e.Name), slices.Index([]string{"2", "4"}, scene.Values[0])
-			if got, want := p.Charts[0].Lines[series][point].Text, reports.FormatRate(e.Throughput.Mean); strings.TrimPrefix(got, reports.Doubt) != want {
+			if got, want := p.Charts[0].Lines[series][point].Text, units.Rate(e.Throughput.Mean); strings.TrimPrefix(got, prose.UnsteadyMark) != want {
 				t.Errorf("%s with %s: got a throughput of %s, want %s", e.Name, scene.Title, got, want)
 			}
 		}
@@ -352,7 +355,7 @@ func TestScaleCoversIntervals(t *testing.T) {
 			e.Add(result.Interval(v))
 		}
 		last := values[len(values)-1]
-		if s := newValueScale(e, metric.Share, reports.FormatShare, true); s.To < last.Mean+last.Half-1e-9 {
+		if s := newValueScale(e, metric.Share, units.Share, true); s.To < last.Mean+last.Half-1e-9 {
 			t.Errorf("the axis of %v ends at %v", values, s.To)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/render/prose"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"
@@ -36,7 +35,7 @@ func assignmentOf(o *opened) *Assignment {
 	if o.link.Goal == "" {
 		return nil
 	}
-	goal, _ := metric.Goal.Parse(reports.KnownMetrics(), o.link.Goal) // ParseLink has accepted it.
+	goal, _ := metric.Goal.Parse(result.KnownMetrics(), o.link.Goal) // ParseLink has accepted it.
 	var conditions, labels, fixed []string
 	for _, c := range goal {
 		conditions = append(conditions, describeCondition(c))

@@ -9,8 +9,8 @@ import (
 	"interleave/internal/analysis/steady"
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/runtext"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )
@@ -66,7 +66,7 @@ func throughputReading(r *result.Result) Reading {
 		out.Detail = "95% confidence interval: ±" + units.Rate(i.Half) + " txn/s"
 	}
 	if steady.Of(r).NotSteady() {
-		out.Text, out.Detail = reports.Doubt+out.Text, "The run is too short, or not in steady state."
+		out.Text, out.Detail = prose.UnsteadyMark+out.Text, "The run is too short, or not in steady state."
 	}
 	return out
 }

@@ -18,9 +18,9 @@ import (
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/render/plot"
+	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/runtext"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -78,7 +78,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 		s.Command = shell.Requote(results[0].Command)
 	}
 	if slices.ContainsFunc(results, func(r *result.Result) bool { return steady.Of(r).NotSteady() }) {
-		s.Notes.AddText("The sign " + reports.Doubt + " marks a run that is too short, or not in steady state.")
+		s.Notes.AddText("The sign " + prose.UnsteadyMark + " marks a run that is too short, or not in steady state.")
 	}
 	s.Provenance, s.Differs = describeProvenance(o.link, results)
 

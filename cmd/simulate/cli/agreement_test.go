@@ -16,14 +16,14 @@ import (
 	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim"
 )
 
 // outputs has what simulate report makes of some results.
 type outputs struct {
 	path  string
-	file  runresult.File
+	file  result.File
 	texts map[string]string // in lower case, without markup or line breaks
 	csv   string
 	meets func(condition string) bool
@@ -110,7 +110,7 @@ func (o *outputs) contradictions() (all []string) {
 	if !strings.Contains(o.csv, ","+o.file.Outcomes[0].Kind+"\n") {
 		all = append(all, "JSON and CSV differ in the outcome")
 	}
-	if !healthy && !slices.ContainsFunc(o.file.Findings, func(f runresult.Finding) bool { return caveattext.Mark(caveat.Kind(f.Kind)) != "" }) {
+	if !healthy && !slices.ContainsFunc(o.file.Findings, func(f result.Finding) bool { return caveattext.Mark(caveat.Kind(f.Kind)) != "" }) {
 		all = append(all, "no caveat states the outcome "+o.file.Outcomes[0].Kind)
 	}
 	return all

@@ -13,7 +13,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/testutil/fake"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto/wire"
@@ -33,9 +33,9 @@ type caveatExample struct {
 	tuned       string // takes the place of occ in tune, which has the isolation level from the settings
 }
 
-func endsIn(state runresult.Recovery) func(*reports.Result) {
+func endsIn(state result.Recovery) func(*reports.Result) {
 	return func(r *reports.Result) {
-		fake.AddFault(r, runresult.Availability{Backlog: &runresult.Backlog{Verdict: state}})
+		fake.AddFault(r, result.Availability{Backlog: &result.Backlog{Verdict: state}})
 	}
 }
 
@@ -44,32 +44,32 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
 	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Evidence().Backlog.Grows = true }},
 	caveat.ShutOut:         {flaw: shutsOut},
-	caveat.Collapsed:       {flaw: endsIn(runresult.Collapsed)},
-	caveat.NotRecovered:    {flaw: endsIn(runresult.Draining)},
-	caveat.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakNone }},
+	caveat.Collapsed:       {flaw: endsIn(result.Collapsed)},
+	caveat.NotRecovered:    {flaw: endsIn(result.Draining)},
+	caveat.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakNone }},
 	caveat.MissingClass:    {flaw: longRequests(0, 0, 5000)},
 	caveat.GivenUp:         {flaw: longRequests(3000, 2000, 0)},
 	caveat.RolledBack:      {flaw: longRequests(3000, 0, 2000)},
 	caveat.OtherMix:        {flaw: longRequests(1000, 0, 0)},
 	caveat.FewerWrites:     {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
 	caveat.Weaker:          {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
-	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &runresult.RegionLoss{Transactions: 5} }},
+	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &result.RegionLoss{Transactions: 5} }},
 	caveat.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
 	caveat.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
 	caveat.TradeOff:        {metric: "short.p99", classes: "short:1;long:1:ops=9", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
-	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, runresult.Availability{}) }},
+	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, result.Availability{}) }},
 	caveat.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
-		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &runresult.Starvation{Unfinished: 1, LateUnfinished: 1}, &runresult.Starvation{Unfinished: 1, LateUnfinished: 1}
+		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &result.Starvation{Unfinished: 1, LateUnfinished: 1}, &result.Starvation{Unfinished: 1, LateUnfinished: 1}
 	}},
 	caveat.LongerDeadline: {both: true, deadline: "50ms", flaw: func(r *reports.Result) {
-		r.Misses = &runresult.Misses{}
-		for _, k := range []*reports.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
+		r.Misses = &result.Misses{}
+		for _, k := range []*result.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
 			k.Latency.MaxNS = 1e8
 			k.LatencyHistogram = percentile.Of(slices.Repeat([]int64{1e8}, 5000)...).Encode()
 		}
 		if r.Protocol() == "2pl" {
-			r.Classes[1].Misses = &runresult.Misses{DeadlineNS: 5e7}
+			r.Classes[1].Misses = &result.Misses{DeadlineNS: 5e7}
 		}
 	}},
 	caveat.KeyHints:      {flaw: func(r *reports.Result) { r.AddNotes(note.KeyHints.With(note.Args{Subject: "mine"})) }},
@@ -89,35 +89,35 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	}},
 	caveat.FreshKeys: {freshKeys: true, flaw: func(r *reports.Result) { r.AbortRatio = max(r.AbortRatio, 0.4) }},
 	caveat.LastingLoss: {flaw: func(r *reports.Result) {
-		fake.AddFault(r, runresult.Availability{Verdict: runresult.Recovered, RecoveryNS: new(int64(1e9)), LastingLoss: &runresult.LastingLoss{Before: 10, After: 8}})
+		fake.AddFault(r, result.Availability{Verdict: result.Recovered, RecoveryNS: new(int64(1e9)), LastingLoss: &result.LastingLoss{Before: 10, After: 8}})
 	}},
 	caveat.NeverRan: {flaw: func(r *reports.Result) {
-		inPilot := &runresult.Starvation{Threshold: &runresult.Threshold{UncontendedNS: 1e6}}
-		r.Classes = append(r.Classes, reports.Class{Name: "rare", Starvation: inPilot})
+		inPilot := &result.Starvation{Threshold: &result.Threshold{UncontendedNS: 1e6}}
+		r.Classes = append(r.Classes, result.Class{Name: "rare", Starvation: inPilot})
 	}},
 	caveat.PhaseBacklog: {flaw: func(r *reports.Result) {
-		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "sale"}, ToNS: r.WindowNS, Backlog: &runresult.PhaseBacklog{After: 900, LastsNS: 1e9, Drained: true}}}
+		r.Phases = []result.Phase{{Class: result.Class{Name: "sale"}, ToNS: r.WindowNS, Backlog: &result.PhaseBacklog{After: 900, LastsNS: 1e9, Drained: true}}}
 	}},
 	caveat.PhaseChange: {flaw: func(r *reports.Result) {
-		endsIn(runresult.Draining)(r)
-		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "calm"}, ToNS: 1e9}, {Class: reports.Class{Name: "sale"}, FromNS: 1e9, ToNS: 2e9}}
+		endsIn(result.Draining)(r)
+		r.Phases = []result.Phase{{Class: result.Class{Name: "calm"}, ToNS: 1e9}, {Class: result.Class{Name: "sale"}, FromNS: 1e9, ToNS: 2e9}}
 	}},
 	caveat.OwnHotSets: {flaw: func(r *reports.Result) {
-		r.Phases = []runresult.Phase{{Class: reports.Class{Name: "moving"}, ToNS: r.WindowNS, Settings: map[string]string{"distribution": "moving-hotspot"}}}
+		r.Phases = []result.Phase{{Class: result.Class{Name: "moving"}, ToNS: r.WindowNS, Settings: map[string]string{"distribution": "moving-hotspot"}}}
 		fake.StoreAs(r, "0.10.0")
 	}},
 	caveat.Unsteady:        {flaw: transient},
 	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
-	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = runresult.PeakRising }},
+	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakRising }},
 	caveat.MissedCondition: {peak: true, flaw: func(r *reports.Result) { r.AbortRatio = 0.6 }},
-	caveat.Undefined:       {metric: "p99", flaw: func(r *reports.Result) { r.Latency, r.Committed = runresult.Latency{}, 0 }},
+	caveat.Undefined:       {metric: "p99", flaw: func(r *reports.Result) { r.Latency, r.Committed = result.Latency{}, 0 }},
 	caveat.UnequalLength: {metric: "deadlocks", flaw: func(r *reports.Result) {
 		r.Committed, r.Classes[0].Committed, r.Classes[1].Committed, r.WindowNS = 5000, 2500, 2500, r.WindowNS/2
 	}},
 }
 
-func lateRequests(n uint64) *runresult.Starvation {
-	return &runresult.Starvation{Rule: runresult.RuleOvertaken, Late: n, OverThreshold: n}
+func lateRequests(n uint64) *result.Starvation {
+	return &result.Starvation{Rule: result.RuleOvertaken, Late: n, OverThreshold: n}
 }
 
 // keys returns the value of distribution, and any further setting in the given format.
@@ -130,9 +130,9 @@ func (e caveatExample) keys(format string) string {
 
 // shutsOut makes one client wait throughout the window of a long run.
 func shutsOut(r *reports.Result) {
-	r.Unfinished, r.OldestNS, r.Starvation = 1, r.WindowNS, &runresult.Starvation{Rule: runresult.RuleOvertaken, Unfinished: 1}
+	r.Unfinished, r.OldestNS, r.Starvation = 1, r.WindowNS, &result.Starvation{Rule: result.RuleOvertaken, Unfinished: 1}
 	r.Classes[1].Unfinished, r.Classes[1].UnfinishedHistogram = 1, percentile.Of(r.WindowNS).Encode()
-	for _, k := range []*reports.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
+	for _, k := range []*result.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
 		k.LatencyHistogram = percentile.Of(slices.Repeat([]int64{k.Latency.MaxNS}, int(k.Committed))...).Encode()
 	}
 }
@@ -175,29 +175,29 @@ func (e caveatExample) sides(subcommand, separator string) string {
 
 // engine fabricates 10,000 commits in two classes and two zones. The abort rate jumps above 24 clients.
 func (e caveatExample) engine(_ context.Context, run spec.Run, _ sim.Options) (*reports.Result, error) {
-	r := result(run, reports.VerdictOK)
+	r := fakeResult(run, reports.VerdictOK)
 	rival := run.Protocol == "2pl" || run.Commit == "parallel"
 	r.Throughput = map[bool]float64{true: 1000, false: 1500}[rival] + float64(run.Seed%7)
 	r.Version, r.Committed, r.WindowNS, r.Deadlocks = sim.Version, 10_000, int64(1e13/r.Throughput), uint64(1e6/r.Throughput)
-	r.Isolation = runresult.Isolation{Promised: "serializable", Found: "serializable"}
+	r.Isolation = result.Isolation{Promised: "serializable", Found: "serializable"}
 	if run.Clients > 24 {
 		r.AbortRatio = 1
 	}
-	group := func(name string, length int64) reports.Class {
+	group := func(name string, length int64) result.Class {
 		ns := length * r.WindowNS / 1000
-		return reports.Class{Name: name, Committed: 5000, OpsMean: 10, Latency: runresult.Latency{Count: 5000, MeanNS: ns, P99NS: 2 * ns, SumNS: 5000 * ns}}
+		return result.Class{Name: name, Committed: 5000, OpsMean: 10, Latency: result.Latency{Count: 5000, MeanNS: ns, P99NS: 2 * ns, SumNS: 5000 * ns}}
 	}
-	r.Classes = []reports.Class{group("short", 1), group("long", 5)}
-	r.Zones = &runresult.Zones{Clients: []reports.Class{group("hub", 3), group("far", 3)}}
+	r.Classes = []result.Class{group("short", 1), group("long", 5)}
+	r.Zones = &result.Zones{Clients: []result.Class{group("hub", 3), group("far", 3)}}
 	r.Latency, r.Breakdown[wire.PartNetwork] = group("", 3).Latency, 1e9
 	r.Resources.LogEntries = r.Committed
-	r.Execution = &runresult.Execution{Commit: "two-phase"}
-	r.Confidence = runresult.Confidence{Batches: 20, Throughput: reports.Interval{Mean: r.Throughput, Half: 10}}
+	r.Execution = &result.Execution{Commit: "two-phase"}
+	r.Confidence = result.Confidence{Batches: 20, Throughput: result.Interval{Mean: r.Throughput, Half: 10}}
 	if e.peak {
-		r = r.AtPeak(runresult.Peak{Clients: run.Clients, Shape: runresult.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
+		r = r.AtPeak(result.Peak{Clients: run.Clients, Shape: result.PeakPlateau, SubjectTo: "abort_ratio < 0.5", Command: r.Command})
 	}
 	if run.Fault != "" && run.Fault != "none" {
-		fake.AddFault(r, runresult.Availability{RecoveryNS: new(int64(1e9))})
+		fake.AddFault(r, result.Availability{RecoveryNS: new(int64(1e9))})
 	}
 	flawed := e.flaw != nil && (!rival || e.both)
 	if r.Digest = fmt.Sprint(flawed, rival, run.Seed); flawed {

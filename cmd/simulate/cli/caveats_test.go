@@ -19,7 +19,7 @@ import (
 	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim"
 )
 
@@ -225,7 +225,7 @@ func saved(t *testing.T, name, text string) string {
 func measuredAndPredicted(t *testing.T, e caveatExample) string {
 	measured := e.results(t)
 	for _, r := range measured {
-		r.Measured, r.Digest = &runresult.Measurement{System: "servers"}, "measured "+r.Digest
+		r.Measured, r.Digest = &result.Measurement{System: "servers"}, "measured "+r.Digest
 	}
 	var file strings.Builder
 	if err := reports.WriteJSON(&file, append(measured, e.flawless().results(t)...), ""); err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/metric"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // commandLine is a command line in parts, from which suggestions are built.
@@ -146,7 +146,7 @@ func (l commandLine) valid() bool {
 	var metrics []metric.Metric
 	for _, f := range l.flags {
 		for _, name := range metricsIn(c, f) {
-			m, err := reports.KnownMetrics().ParseStored(name)
+			m, err := result.KnownMetrics().ParseStored(name)
 			if metrics = append(metrics, m); err != nil {
 				return false
 			}
@@ -185,6 +185,6 @@ func metricsIn(c *cobra.Command, f flagArg) (all []string) {
 }
 
 func isMetric(name string) bool {
-	_, err := reports.KnownMetrics().ParseStored(name)
+	_, err := result.KnownMetrics().ParseStored(name)
 	return err == nil
 }

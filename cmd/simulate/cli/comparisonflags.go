@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/regress"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -42,7 +43,7 @@ func (f *comparisonFlags) criteria(results []*reports.Result, specs ...*spec.Spe
 		}
 	}
 	for _, name := range names {
-		by, err := reports.RankResultsBy(name, results)
+		by, err := overview.RankResultsBy(name, results)
 		if want, ok := errors.AsType[metric.WantError](err); ok {
 			return tolerance, badf("metric: %q is not allowed: want %s", name, string(want))
 		} else if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/rank"
 	"interleave/reports"
 	"interleave/sim"
 )
@@ -30,7 +31,7 @@ func TestFalseCrossovers(t *testing.T) {
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, name := range []string{"throughput", "p99"} {
-		by, _ := reports.RankBy(name)
+		by, _ := rank.Parse(name, nil)
 		for _, n := range []int{1, 3, 5} {
 			claims := 0
 			for range sweeps {
@@ -46,7 +47,7 @@ func TestFalseCrossovers(t *testing.T) {
 						all = append(all, &r)
 					}
 				}
-				claims += min(len(by.Crossovers(all)), 1)
+				claims += min(len(rank.ConfirmedCrossovers(by, all)), 1)
 			}
 			const most = 16 // 5% plus two standard errors
 			if t.Logf("%s, %d seeds: %d false crossovers in %d sweeps", name, n, claims, sweeps); claims > most {

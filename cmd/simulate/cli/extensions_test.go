@@ -36,7 +36,7 @@ func TestCommandsNameTheProgram(t *testing.T) {
 // chatty is an engine whose protocol prints debugging output without a line end.
 func chatty(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 	fmt.Print("lock granted ")
-	return result(r, reports.VerdictOK), nil
+	return fakeResult(r, reports.VerdictOK), nil
 }
 
 func TestWorkersMayPrint(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"interleave/internal/render/findings"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/txnproto/history"
 )
@@ -63,9 +63,9 @@ func testOutcomes(t *testing.T) {
 		runoutcome.ShutOut:        {shutsOut, "shut out:", "starved<1%"},
 		runoutcome.GrowingBacklog: {caveatExamples[caveat.Unstable].flaw, "does not sustain", "unstable<1"},
 		runoutcome.FailedCheck:    {caveatExamples[caveat.Failed].flaw, "failed", ""}, // the command fails without a condition
-		runoutcome.Collapse:       {endsIn(runresult.Collapsed), "collapse:", "unstable<1"},
-		runoutcome.OverCapacity:   {endsIn(runresult.Overloaded), "overloaded:", "overloaded<1"},
-		runoutcome.NoRecovery:     {endsIn(runresult.Draining), "no recovery:", "recovery_ns<1h"},
+		runoutcome.Collapse:       {endsIn(result.Collapsed), "collapse:", "unstable<1"},
+		runoutcome.OverCapacity:   {endsIn(result.Overloaded), "overloaded:", "overloaded<1"},
+		runoutcome.NoRecovery:     {endsIn(result.Draining), "no recovery:", "recovery_ns<1h"},
 		runoutcome.TooShort:       {caveatExamples[caveat.TooShort].flaw, "too short:", "unstable<1"},
 		runoutcome.MostlyLate:     {func(r *reports.Result) { r.Starvation = lateRequests(9000) }, "overloaded:", "starved<1%"},
 		runoutcome.LateClass:      {caveatExamples[caveat.Overloaded].flaw, "class long, 80% late", "starved_worst<1%"},
@@ -92,7 +92,7 @@ func testOutcomes(t *testing.T) {
 	}
 }
 
-func resultFile(t *testing.T, text string) (file runresult.File) {
+func resultFile(t *testing.T, text string) (file result.File) {
 	t.Helper()
 	if err := json.Unmarshal([]byte(text), &file); err != nil {
 		t.Fatal(err)
@@ -128,7 +128,7 @@ func testOtherFindings(t *testing.T) {
 		words   string
 		ranking bool
 	}{
-		"skipped-checks":       {func(r *reports.Result) { r.Checks = []reports.Check{{Name: "progress", Status: reports.CheckSkipped}} }, ": progress", false},
+		"skipped-checks":       {func(r *reports.Result) { r.Checks = []result.Check{{Name: "progress", Status: result.CheckSkipped}} }, ": progress", false},
 		"isolation-check":      {func(r *reports.Result) { r.Isolation.Note = "w" + noteMarker }, noteMarker, false},
 		"no-isolation":         {func(r *reports.Result) { r.Isolation.Promised = history.NoLevel.String() }, "guarantees no isolation", true},
 		"undefined-starvation": {func(r *reports.Result) { r.Starvation = lateRequests(0) }, "by different rules", true},
@@ -159,7 +159,7 @@ func testOtherFindings(t *testing.T) {
 			out := filepath.Join(t.TempDir(), "out")
 			command(sim.Run, "", append(strings.Fields("run "+flags), "--out", out)...)
 			o := outputsOf(t, out, metric)
-			if !slices.ContainsFunc(o.file.Findings, func(f runresult.Finding) bool { return f.Kind == kind }) {
+			if !slices.ContainsFunc(o.file.Findings, func(f result.Finding) bool { return f.Kind == kind }) {
 				t.Errorf("the findings are %v", o.file.Findings)
 			}
 			if problems := o.contradictions(); problems != nil {

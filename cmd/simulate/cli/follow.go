@@ -16,6 +16,7 @@ import (
 	"interleave/internal/engine/runevent"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/followed"
+	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim/event"
@@ -160,7 +161,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 	if worst != nil && worst.Peak != nil {
 		result = result.AtPeak(*worst.Peak)
 	}
-	title := reports.NameAmong(candidates, result)
+	title := runtext.NameAmong(candidates, result)
 	if sw.svg != "" {
 		if err := writeFile("svg", sw.svg, life.SVG(title)); err != nil {
 			return err

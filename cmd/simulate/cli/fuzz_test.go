@@ -29,11 +29,11 @@ func TestFuzzCommandsReproduce(t *testing.T) {
 		}
 		var got []string
 		record := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-			got = append(got, string(result(r, reports.VerdictOK).Spec))
-			return result(r, reports.VerdictOK), nil
+			got = append(got, string(fakeResult(r, reports.VerdictOK).Spec))
+			return fakeResult(r, reports.VerdictOK), nil
 		}
 		_, errs, _ := command(record, "", append(words(t, want.Command())[1:], "--format", "json", "--jobs", "1")...)
-		if d := cmp.Diff([]string{string(result(want, reports.VerdictOK).Spec)}, got); d != "" {
+		if d := cmp.Diff([]string{string(fakeResult(want, reports.VerdictOK).Spec)}, got); d != "" {
 			t.Errorf("%s\n%s%s", want.Command(), errs, d)
 		}
 	}

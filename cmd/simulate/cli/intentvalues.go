@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/quantity"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // guessList interprets a list that the shell has split at the spaces after its commas.
@@ -28,7 +28,7 @@ func guessMetric(c *cobra.Command, line commandLine) (g guess) {
 			if isMetric(name) {
 				continue
 			}
-			for _, meant := range reports.KnownMetrics().Meant(name) {
+			for _, meant := range result.KnownMetrics().Meant(name) {
 				g.lines = append(g.lines, line.withValue(i, strings.Replace(f.value, name, meant, 1)))
 			}
 			g.problem = fmt.Sprintf("%s: %q is not a metric; simulate list metrics lists them", f.name, name)

@@ -14,7 +14,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/protofile"
 	"interleave/internal/course/assignment"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // listing is one kind of thing that simulate list describes.
@@ -151,7 +151,7 @@ func (cmd *listCommand) selectItem(l listing, name string) error {
 // selectMetric selects a metric, and accepts any of its spellings. It also accepts the name of a JSON
 // field, for compatibility with releases that lacked the command "simulate list fields".
 func (cmd *listCommand) selectMetric(name string) error {
-	m, err := reports.KnownMetrics().Parse(name)
+	m, err := result.KnownMetrics().Parse(name)
 	if err == nil {
 		cmd.write = metricItem(m).write
 		return nil

@@ -8,12 +8,12 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // rankableMetrics returns the metrics that --metric accepts.
 func rankableMetrics() []metric.Metric {
-	return slices.DeleteFunc(reports.KnownMetrics(), func(m metric.Metric) bool { return m.Better == metric.Neither })
+	return slices.DeleteFunc(result.KnownMetrics(), func(m metric.Metric) bool { return m.Better == metric.Neither })
 }
 
 func metricItems() []item {
@@ -27,7 +27,7 @@ func metricItems() []item {
 // fieldItems are the fields of a run in the JSON result.
 func fieldItems() []item {
 	var items []item
-	for _, m := range reports.Metrics() {
+	for _, m := range result.Fields() {
 		items = append(items, item{m.Name, m.Help, "", nil})
 	}
 	return items

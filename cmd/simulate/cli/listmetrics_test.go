@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 func listed(t *testing.T, kind string) []string {
@@ -27,7 +27,7 @@ func TestListMetricsIsWhatTheFlagAccepts(t *testing.T) {
 			t.Errorf("%s is listed, but --metric refuses it: %v", name, err)
 		}
 	}
-	for _, m := range reports.KnownMetrics() {
+	for _, m := range result.KnownMetrics() {
 		if new(rankingFlag).Set(m.Name) == nil && !slices.Contains(names, m.String()) {
 			t.Errorf("--metric accepts %s, but it is not listed", m)
 		}
@@ -38,7 +38,7 @@ func TestListMetricsIsWhatTheFlagAccepts(t *testing.T) {
 
 func TestListFields(t *testing.T) {
 	var want []string
-	for _, m := range reports.Metrics() {
+	for _, m := range result.Fields() {
 		want = append(want, m.Name)
 	}
 	if got := listed(t, "fields"); !slices.Equal(got, want) {

@@ -25,6 +25,7 @@ import (
 	"interleave/internal/experiment/pool"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -52,12 +53,12 @@ func TestMain(m *testing.M) {
 	runProcess(engines[os.Getenv(engineVariable)])
 }
 
-func result(r spec.Run, v reports.Verdict) *reports.Result {
+func fakeResult(r spec.Run, v reports.Verdict) *reports.Result {
 	spec, err := json.Marshal(r)
 	if err != nil {
 		panic(err)
 	}
-	return &reports.Result{Spec: spec, Command: r.Command(), Digest: "d1", Verdict: v, Classes: []reports.Class{{Name: "all"}}}
+	return &reports.Result{Spec: spec, Command: r.Command(), Digest: "d1", Verdict: v, Classes: []result.Class{{Name: "all"}}}
 }
 
 // brief simulates a short version of r, for tests that do not depend on the measurements.
@@ -71,7 +72,7 @@ func brief(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, err
 	}
 	res, err := sim.Run(ctx, short, o)
 	if res != nil {
-		res.Spec, res.Command = result(r, res.Verdict).Spec, r.Command()
+		res.Spec, res.Command = fakeResult(r, res.Verdict).Spec, r.Command()
 	}
 	return res, err
 }
@@ -86,7 +87,7 @@ func greedy(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, erro
 	table := make([]byte, keys*1e6)
 	time.Sleep(time.Minute)
 	runtime.KeepAlive(table)
-	return result(r, reports.VerdictOK), err
+	return fakeResult(r, reports.VerdictOK), err
 }
 
 // unlucky ends with an error.
@@ -103,7 +104,7 @@ func slow(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, erro
 		fmt.Fprintln(o.History, "half of a history")
 	}
 	<-ctx.Done()
-	return result(r, reports.VerdictCutShort), sim.ErrInterrupted
+	return fakeResult(r, reports.VerdictCutShort), sim.ErrInterrupted
 }
 
 func deaf(_ context.Context, _ spec.Run, o sim.Options) (*reports.Result, error) {
@@ -126,7 +127,7 @@ func killed(_ context.Context, _ spec.Run, o sim.Options) (*reports.Result, erro
 
 // drifts does something else in every process.
 func drifts(_ context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-	res := result(r, reports.VerdictOK)
+	res := fakeResult(r, reports.VerdictOK)
 	res.Digest = fmt.Sprint("d", os.Getpid())
 	if o.Trace != nil {
 		fmt.Fprintf(o.Trace, "request 1 end 5\nrequest 2 end %d\n", os.Getpid())
@@ -404,7 +405,7 @@ func TestCSVTellsRunsApart(t *testing.T) {
 			args = append(args, "--protocol", "to")
 		}
 		out, errs, code := command(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-			return result(r, reports.VerdictOK), nil
+			return fakeResult(r, reports.VerdictOK), nil
 		}, "", args...)
 		rows, err := csv.NewReader(strings.NewReader(out)).ReadAll()
 		if code != 0 || err != nil || len(rows) < 3 {
@@ -441,7 +442,7 @@ func TestCommandInTheResultRepeatsIt(t *testing.T) {
 
 func TestFailedCheckExits1(t *testing.T) {
 	broken := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-		return result(r, reports.VerdictInvariant), nil
+		return fakeResult(r, reports.VerdictInvariant), nil
 	}
 	out, _, code := command(broken, "", "--protocol", "2pl", "--distribution", "uniform")
 	if code != exitFailed || !strings.Contains(out, "FAILED  2pl: invariant") {

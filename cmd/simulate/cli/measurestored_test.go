@@ -12,6 +12,7 @@ import (
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -46,7 +47,7 @@ func storedMeasurementOf(t *testing.T, twoRuns string, finished int, fsync strin
 	must(err)
 	for i, predicted := range predictions[:finished] {
 		measured := *predicted
-		measured.Measured, measured.Throughput = &reports.Measurement{System: "servers"}, 50
+		measured.Measured, measured.Throughput = &result.Measurement{System: "servers"}, 50
 		measured.Command, measured.Digest = m.Commands[i], "m"+predicted.Digest
 		measured.Notes, measured.NoteDetails = nil, nil
 		measured.AddNotes(note.OtherPrograms.Note())

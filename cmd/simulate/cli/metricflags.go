@@ -11,8 +11,9 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
+	"interleave/internal/render/overview"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -45,12 +46,12 @@ func (f *metricFlags) deferProtocolMetrics() { f.rank.deferred, f.require.deferr
 // resolve parses the flags against the metrics of results, and rejects those that no result has.
 func (f *metricFlags) resolve(results []*reports.Result) (err error) {
 	if n := len(f.rank.given); n > 0 {
-		if f.rank.by, err = reports.RankResultsBy(f.rank.given[n-1], results); err != nil {
+		if f.rank.by, err = overview.RankResultsBy(f.rank.given[n-1], results); err != nil {
 			return badf("metric: %w", err)
 		}
 	}
 	for _, text := range f.require.pending {
-		more, err := metric.Threshold.Parse(reports.KnownMetrics(results...), text)
+		more, err := metric.Threshold.Parse(result.KnownMetrics(results...), text)
 		if err != nil {
 			return badf("require: %q: %w", text, err)
 		}
@@ -74,7 +75,7 @@ func (f *metricFlags) named() []metric.Metric {
 
 // rankingFlag is the value of --metric.
 type rankingFlag struct {
-	by       reports.Ranking
+	by       overview.Ranking
 	given    []string
 	err      error // the reason that the last value was rejected
 	deferred bool  // see metricFlags.deferProtocolMetrics
@@ -96,7 +97,7 @@ func (f *rankingFlag) String() string {
 }
 
 func (f *rankingFlag) Set(text string) error {
-	f.by, f.err = reports.RankBy(text)
+	f.by, f.err = overview.RankBy(text)
 	f.given = append(f.given, text)
 	if f.deferred && metric.MayBeOfProtocol(text) {
 		return nil
@@ -122,7 +123,7 @@ type thresholdsFlag struct {
 func (f *thresholdsFlag) String() string { return f.all.String() }
 
 func (f *thresholdsFlag) Set(text string) error {
-	more, err := metric.Threshold.Parse(reports.KnownMetrics(), text)
+	more, err := metric.Threshold.Parse(result.KnownMetrics(), text)
 	if f.deferred && metric.MayBeOfProtocol(text) {
 		f.pending = append(f.pending, text)
 		return nil
@@ -139,7 +140,7 @@ func (f *thresholdsFlag) allowed() string { return allowedExpression(f.err) }
 // noteLostPercent says how each bound of the conditions is read, if it seems to have lost its percent sign.
 func noteLostPercent(env *environment, dialect metric.Dialect, conditions ...string) {
 	for _, clause := range metric.Clauses(strings.Join(conditions, ",")) {
-		all, err := dialect.Parse(reports.KnownMetrics(), clause)
+		all, err := dialect.Parse(result.KnownMetrics(), clause)
 		if err != nil || !dialect.MayLackPercent(all[0]) { // Errors are reported where the condition is used.
 			continue
 		}
@@ -215,7 +216,7 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 }
 
 func scopeOfResults(results []*reports.Result) metricScope {
-	finished, _ := runresult.Finished(results)
+	finished, _ := result.Finished(results)
 	var phases []string
 	for i := 0; i < len(results) && phases == nil; i++ {
 		for _, p := range results[i].Phases {
@@ -236,7 +237,7 @@ func scopeOfResults(results []*reports.Result) metricScope {
 		},
 		faults:   slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability != nil }),
 		baseline: slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Availability == nil }),
-		deadline: runresult.HasDeadlines(results...),
+		deadline: result.HasDeadlines(results...),
 		old:      slices.ContainsFunc(finished, (*reports.Result).LacksHistograms),
 		finite: slices.ContainsFunc(results, func(r *reports.Result) bool {
 			_, defined := r.Measure(metric.All, metric.Makespan)
@@ -290,7 +291,7 @@ func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 
 // isSimulatedOnly reports whether a result lacks a metric merely because it is from real servers.
 func isSimulatedOnly(m metric.Metric) bool {
-	simulated, measured := &reports.Result{}, &reports.Result{Measured: &reports.Measurement{}}
+	simulated, measured := &reports.Result{}, &reports.Result{Measured: &result.Measurement{}}
 	d, known := simulated.Definition(m.Name)
 	if !known {
 		return false

@@ -184,13 +184,13 @@ func TestWhichRunsAreKept(t *testing.T) {
 	t.Chdir(t.TempDir())
 	args := []string{"--protocol", "2pl", "--distribution", "uniform", "--out", "kept"}
 	command(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-		return result(r, reports.VerdictCutShort), sim.ErrInterrupted
+		return fakeResult(r, reports.VerdictCutShort), sim.ErrInterrupted
 	}, "", args...)
 	if files, err := filepath.Glob("kept/*" + store.RunSuffix); err != nil || len(files) > 0 {
 		t.Errorf("a run that was cut short has left %v, %v", files, err)
 	}
 	broken := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-		return result(r, reports.VerdictInvariant), nil
+		return fakeResult(r, reports.VerdictInvariant), nil
 	}
 	for _, e := range []pool.Engine{broken, unlucky} {
 		out, errs, code := command(e, "", args...)

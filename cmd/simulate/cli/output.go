@@ -22,13 +22,14 @@ import (
 	"interleave/internal/render/export"
 	"interleave/internal/render/findings"
 	"interleave/internal/render/namedrows"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/plot"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/figures"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -63,8 +64,8 @@ type output struct {
 	layout  layoutFlags
 	files   reportFiles
 	suggest suggest.Context
-	part    search.Part           // It is set if the results are only those of one part.
-	limits  []runresult.LoadLimit // They are set if the results are those of --until.
+	part    search.Part        // It is set if the results are only those of one part.
+	limits  []result.LoadLimit // They are set if the results are those of --until.
 }
 
 // define adds the flags to c.
@@ -139,7 +140,7 @@ func (o *output) noteUnused(saved bool) {
 }
 
 // ranking returns the ranking of --metric, with the layout of s.
-func (o *output) ranking(s *spec.Spec) reports.Ranking {
+func (o *output) ranking(s *spec.Spec) overview.Ranking {
 	return o.metrics.rank.by.WithLayout(htmlreport.Layout(s))
 }
 
@@ -200,16 +201,16 @@ func (o *output) markPart() {
 
 // writeAnnotatedJSON writes a result file that also says which part it is, or which limits --until found.
 func (o *output) writeAnnotatedJSON(w io.Writer, results []*reports.Result) error {
-	file := runresult.File{Commit: commitFor(results), Limits: o.limits}
+	file := result.File{Commit: commitFor(results), Limits: o.limits}
 	if o.isPart() {
-		file.Part = new(runresult.Part(o.part))
+		file.Part = new(result.Part(o.part))
 	}
 	return export.WriteFile(w, o.metrics.rank.value(), results, file)
 }
 
 // noteFindings prints the findings on standard error, for a format that has no place for them.
 func (o *output) noteFindings(results []*reports.Result) {
-	c := rank.Compare(o.metrics.rank.value(), runresult.Printable(results))
+	c := rank.Compare(o.metrics.rank.value(), result.Printable(results))
 	for _, text := range slices.Concat(findings.Writer{}.Of(c).Lines(note.SeverityInfo)) {
 		o.env.note(prose.Breakable(strings.TrimPrefix(text, "note: ")))
 	}

@@ -20,7 +20,7 @@ func saturating(all *int, reported *[]spec.Run) pool.Engine {
 		if *all++; r.Seed < 1000 && o.RaftModel {
 			*reported = append(*reported, r)
 		}
-		out := result(r, reports.VerdictOK)
+		out := fakeResult(r, reports.VerdictOK)
 		out.Throughput = 100 * float64(min(r.Clients, map[string]int{"2pl": 64, "to": 16}[r.Protocol]))
 		out.WindowNS, out.Committed = 1e9, 100_000
 		out.Latency.P99NS = int64(1e9 * float64(r.Clients) / out.Throughput)
@@ -126,7 +126,7 @@ func TestWorstRequestIsFollowedAtThePeak(t *testing.T) {
 func TestFailedCheckInSearchIsReported(t *testing.T) {
 	engine := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if r.Clients == 8 {
-			return result(r, reports.VerdictIsolation), nil
+			return fakeResult(r, reports.VerdictIsolation), nil
 		}
 		return saturating(new(int), new([]spec.Run))(ctx, r, o)
 	}

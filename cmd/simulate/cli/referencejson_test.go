@@ -13,7 +13,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/render/export"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
 
@@ -29,20 +29,20 @@ var fieldsWithOwnValues = []string{"trace.Reason.FirstCommitter", "trace.LockQue
 
 func (s source) fieldReference(w io.Writer) {
 	o := jsonObjects{s, map[reflect.Type]string{}}
-	o.headings[reflect.TypeFor[runresult.Result]()] = "Result"
-	o.headings[reflect.TypeFor[runresult.Interval]()] = "Confidence interval"
-	o.headings[reflect.TypeFor[runresult.Class]()] = "`classes`"
-	o.write(w, reflect.TypeFor[runresult.File](), "## The file", "")
+	o.headings[reflect.TypeFor[result.Result]()] = "Result"
+	o.headings[reflect.TypeFor[result.Interval]()] = "Confidence interval"
+	o.headings[reflect.TypeFor[result.Class]()] = "`classes`"
+	o.write(w, reflect.TypeFor[result.File](), "## The file", "")
 	fmt.Fprint(w, "\n### Confidence interval\n")
 	mean, half := s.named("reports/result/confidence.go", "Mean")[0], s.named("reports/result/confidence.go", "Half")[0]
 	table(w, "Field, Type, Description", [][]string{{"`mean`", "number", s.describe(mean)}, {"`half_width`", "number", s.describe(half)}})
-	o.write(w, reflect.TypeFor[runresult.Result](), "## Result", "")
+	o.write(w, reflect.TypeFor[result.Result](), "## Result", "")
 }
 
 // write writes the section of a type, followed by those of the objects that first occur in it. prefix is its path.
 func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string) {
 	fmt.Fprintf(w, "\n%s\n", heading)
-	if typ == reflect.TypeFor[runresult.Breakdown]() {
+	if typ == reflect.TypeFor[result.Breakdown]() {
 		var names []string
 		for p := range wire.NumParts {
 			names = append(names, p.String()+"_ns")
@@ -67,7 +67,7 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 		if options != "" {
 			optional = ", optional"
 		}
-		if typ == reflect.TypeFor[runresult.Result]() && (kind == "integer" || kind == "number") {
+		if typ == reflect.TypeFor[result.Result]() && (kind == "integer" || kind == "number") {
 			metrics[kind+optional] = append(metrics[kind+optional], name)
 			continue
 		}
@@ -120,8 +120,8 @@ func filesOf(typ reflect.Type) string {
 // fieldComments returns the fields of a struct by Go name. Those of a run have the texts of simulate list fields.
 func (s source) fieldComments(typ reflect.Type) map[string]declaration {
 	fields := map[string]declaration{}
-	if typ == reflect.TypeFor[runresult.Result]() {
-		for i, f := range runresult.Fields() {
+	if typ == reflect.TypeFor[result.Result]() {
+		for i, f := range result.Fields() {
 			name := ownFields(typ)[i].Name
 			fields[name] = declaration{owner: typ.Name(), name: name, comment: f.Help}
 		}
@@ -136,7 +136,7 @@ func (s source) fieldComments(typ reflect.Type) map[string]declaration {
 // enumeration lists the constants of a string type, each on its own line of a table cell. A comment that
 // begins with "only in" marks a constant that the documented JSON never has.
 func (s source) enumeration(typ reflect.Type) (text string) {
-	if typ == reflect.TypeFor[runresult.Verdict]() {
+	if typ == reflect.TypeFor[result.Verdict]() {
 		return " See [Verdicts](checks.md#verdicts)."
 	}
 	if typ.Kind() != reflect.String || typ.PkgPath() == "" {
@@ -155,7 +155,7 @@ func jsonType(typ reflect.Type) (kind string, element reflect.Type) {
 	switch k := typ.Kind(); {
 	case typ.Name() == "RawMessage" || k == reflect.Map:
 		return "map", typ
-	case k == reflect.Struct || typ == reflect.TypeFor[runresult.Breakdown]():
+	case k == reflect.Struct || typ == reflect.TypeFor[result.Breakdown]():
 		return "object", typ
 	case k == reflect.Pointer:
 		return jsonType(typ.Elem())

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
@@ -22,10 +22,10 @@ func (s source) metricReference(w io.Writer) {
 	for p, d := range s.ofType("txnproto/wire/parts.go", "Part")[:wire.NumParts] {
 		components["breakdown_"+wire.Part(p).String()] = d.comment
 	}
-	inCSV := runresult.CSVMetrics(nil)
+	inCSV := result.CSVMetrics(nil)
 	var notInCSV []string
 	rows := map[string][][]string{}
-	for _, m := range runresult.KnownMetrics() {
+	for _, m := range result.KnownMetrics() {
 		if strings.HasPrefix(m.Name, metric.CounterPrefix) || strings.HasPrefix(m.Name, metric.ReasonPrefix) && m.Total {
 			continue // These have tables of their own.
 		}
@@ -47,7 +47,7 @@ func (s source) metricReference(w io.Writer) {
 		if m.Better != metric.Neither {
 			better = m.Better.String()
 		}
-		if !slices.ContainsFunc(inCSV, func(d runresult.Definition) bool { return d.Name == m.Name }) {
+		if !slices.ContainsFunc(inCSV, func(d result.Definition) bool { return d.Name == m.Name }) {
 			notInCSV = append(notInCSV, m.Short)
 		}
 		rows[group] = append(rows[group], []string{name, sentence(cmp.Or(components[m.Short], m.Help, m.Title())), unit, better})

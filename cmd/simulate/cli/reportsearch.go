@@ -163,7 +163,7 @@ func readLimits(dir string, stored []*reports.Result) (*searchResult, error) {
 	if err := reportjson.Read(text, &request, 0, outfiles.RequestVersion); err != nil {
 		return nil, fmt.Errorf("%s: %w", store.Limits.RequestFile(), err)
 	}
-	condition, err := reports.ParseCondition(request.Options.Until)
+	condition, err := loadsearch.ParseCondition(request.Options.Until)
 	if err != nil {
 		return nil, fmt.Errorf("%s: until: %w", store.Limits.RequestFile(), err)
 	}

@@ -13,7 +13,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/released"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // Every search of every release shows the answer that it stored, and nothing is simulated.
@@ -81,7 +81,7 @@ func checkAnswer(t *testing.T, path string, kind store.Kind, file string) {
 	t.Helper()
 	stored := jsonValues(t, fileText(t, file))
 	formatted := func(metric, field string) string {
-		return reports.KnownMetrics().MustParse(metric).Format(stored[field][0].(float64))
+		return result.KnownMetrics().MustParse(metric).Format(stored[field][0].(float64))
 	}
 	var want []string
 	switch kind {

@@ -12,18 +12,20 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
 // outcome is the figures of a study.
 type outcome struct {
 	t *testing.T
-	*reports.Overview
+	*overview.Overview
 }
 
 // entry is a protocol's under a setting, which titles name like this: "mpl 25".
-func (o outcome) entry(protocol, under string) *reports.Entry {
+func (o outcome) entry(protocol, under string) *overview.Entry {
 	o.t.Helper()
 	for i := range o.Scenes {
 		if s := &o.Scenes[i]; s.Title == under || s.Title == under+" keys" {
@@ -39,7 +41,7 @@ func (o outcome) entry(protocol, under string) *reports.Entry {
 }
 
 // steady returns e, and fails the test if a claim would rest on runs that the report doubts.
-func (o outcome) steady(e *reports.Entry, under string) *reports.Entry {
+func (o outcome) steady(e *overview.Entry, under string) *overview.Entry {
 	o.t.Helper()
 	if e.Unsteady {
 		o.t.Errorf("%s under %q is not in steady state: %s", e.Name, under, e.Runs[0].Notes)
@@ -66,7 +68,7 @@ func (o outcome) change(protocol, from, to string) float64 {
 
 // peak is the most that a protocol commits under any setting whose title has this part.
 func (o outcome) peak(protocol, part string) float64 {
-	var best *reports.Entry
+	var best *overview.Entry
 	for i := range o.Scenes {
 		for j := range o.Scenes[i].Entries {
 			if e := &o.Scenes[i].Entries[j]; e.Name == protocol && strings.Contains(o.Scenes[i].Title, part) {
@@ -174,7 +176,7 @@ var studies = []checked{
 		}},
 		{"more of them exceed", 1.5, 3, func(o outcome) float64 {
 			late := func(protocol string) float64 {
-				share, _ := metric.Mean(reports.KnownMetrics().MustParse("late"), o.entry(protocol+" retry=fixed", "").Runs)
+				share, _ := metric.Mean(result.KnownMetrics().MustParse("late"), o.entry(protocol+" retry=fixed", "").Runs)
 				return share
 			}
 			return late("polaris") / late("silo")
@@ -476,7 +478,7 @@ func runStudy(t *testing.T, flags string) outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return outcome{t, reports.NewOverview(results)}
+	return outcome{t, overview.New(results)}
 }
 
 // TestDistanceAtPublishedLoad checks that a 10 ms delay, which costs 90% of the throughput at

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/experiment/outfiles"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -124,7 +125,7 @@ func (s *sweep) publish(ctx context.Context, results []*reports.Result, runErr e
 // writeFiles writes the files of --svg, --html and --figures for the runs that finished, if there are
 // any. If experiment is set, it also writes the derived files of the --out directory.
 func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, experiment bool) error {
-	results, _ = reports.Finished(results)
+	results, _ = result.Finished(results)
 	if len(results) == 0 {
 		return nil
 	}

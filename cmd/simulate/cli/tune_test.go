@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/reports"
@@ -74,7 +75,7 @@ func TestTunedCommandReproducesTheReport(t *testing.T) {
 	if err := json.Unmarshal([]byte(out), &again); err != nil {
 		t.Fatalf("%s: %v: %s", best.Command, err, errs)
 	}
-	got, want := reports.MeansOverSeeds(again.Runs)[0].Figures[0].Mean, best.Tuned.Metrics["throughput"]
+	got, want := runset.MeansOverSeeds(again.Runs)[0].Figures[0].Mean, best.Tuned.Metrics["throughput"]
 	if math.Abs(got.Mean/want.Mean-1) > 1e-9 || math.Abs(got.Half/want.Half-1) > 1e-9 {
 		t.Errorf("%s gives %v, the report %v", best.Command, got, want)
 	}

@@ -18,18 +18,19 @@ import (
 	"interleave/internal/experiment/search"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/export"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/figures"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
 // conditionFlag is the value of --until.
 type conditionFlag struct {
-	condition *reports.Condition
+	condition *loadsearch.Condition
 	all       metric.Conjunction // the comparisons of condition
 	err       error              // the reason that the last value was rejected
 }
@@ -42,8 +43,8 @@ func (f *conditionFlag) String() string {
 }
 
 func (f *conditionFlag) Set(text string) error {
-	f.condition, f.err = reports.ParseCondition(text)
-	f.all, _ = metric.Until.Parse(reports.KnownMetrics(), text) // Any error here equals f.err.
+	f.condition, f.err = loadsearch.ParseCondition(text)
+	f.all, _ = metric.Until.Parse(result.KnownMetrics(), text) // Any error here equals f.err.
 	return f.err
 }
 
@@ -71,7 +72,7 @@ type limitOptions struct {
 }
 
 // searchLimits finds the limit of each row. After an error of execute, it also returns what is known so far.
-func searchLimits(runs []spec.Run, condition *reports.Condition, execute loadsearch.Executor) (*summary.LoadSearch, error) {
+func searchLimits(runs []spec.Run, condition *loadsearch.Condition, execute loadsearch.Executor) (*summary.LoadSearch, error) {
 	all, err := loadsearch.NewLimits(runs, condition)
 	if err != nil {
 		return nil, err
@@ -157,7 +158,7 @@ func planLimits(env *environment, settings *settingsFlags, options *limitOptions
 	if err != nil {
 		return nil, err
 	}
-	condition, err := reports.ParseCondition(options.Until)
+	condition, err := loadsearch.ParseCondition(options.Until)
 	if err != nil {
 		return nil, fmt.Errorf("until: %w", err)
 	}
@@ -178,10 +179,10 @@ func limitsResult(s *spec.Spec, found *summary.LoadSearch) *searchResult {
 		failed: slices.ContainsFunc(found.Runs, func(r *reports.Result) bool { return r.Verdict.Failed() }),
 		text:   func(env *environment, _ bool) string { return found.Text(limitsPrinter(env)) },
 		json: func(w io.Writer) error {
-			return export.WriteFile(w, rank.By{}, found.Runs, runresult.File{Limits: found.Records()})
+			return export.WriteFile(w, rank.By{}, found.Runs, result.File{Limits: found.Records()})
 		},
 		page: func(w io.Writer) error {
-			return htmlreport.Write(w, s, found.Runs, htmlreport.Pictures{}, reports.Ranking{})
+			return htmlreport.Write(w, s, found.Runs, htmlreport.Pictures{}, overview.Ranking{})
 		},
 		extra: func(func(string)) ([]figures.File, error) {
 			return []figures.File{{Name: limitsTableFile, Text: layout.Plain(found.Table(layout.ScreenWidth))}}, nil

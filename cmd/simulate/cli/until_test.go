@@ -10,7 +10,7 @@ import (
 
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
-	runresult "interleave/reports/result"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -20,7 +20,7 @@ import (
 func loaded(n *atomic.Int64) pool.Engine {
 	return func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		n.Add(1)
-		out := result(r, reports.VerdictOK)
+		out := fakeResult(r, reports.VerdictOK)
 		out.WindowNS, out.Committed, out.Throughput = 1e9, uint64(min(r.Rate, 700)), 100*float64(r.Clients)
 		out.Unfinished = uint64(r.Rate) - out.Committed
 		out.Latency.P99NS = int64(r.Clients) * 1e6
@@ -69,10 +69,10 @@ func TestUntilKeepsEveryRun(t *testing.T) {
 }
 
 // limitsOf returns the limits in the JSON of a command.
-func limitsOf(t *testing.T, engine pool.Engine, args ...string) []runresult.LoadLimit {
+func limitsOf(t *testing.T, engine pool.Engine, args ...string) []result.LoadLimit {
 	t.Helper()
 	out, errs, code := command(engine, "", append(args, "--format", "json")...)
-	var file runresult.File
+	var file result.File
 	if err := json.Unmarshal([]byte(out), &file); err != nil || code != 0 {
 		t.Fatalf("exit %d, %v: %s", code, err, errs)
 	}

@@ -11,7 +11,7 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/course/labs"
 	"interleave/internal/course/schedule"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -74,7 +74,7 @@ func meaningsOf(word string, approximate bool) (all []meaning) {
 	}
 	if isMetric(word) {
 		all = append(all, asMetric(word))
-	} else if meant := reports.KnownMetrics().Meant(word); approximate && meant != nil && !strings.Contains(meant[0], "_"+word) {
+	} else if meant := result.KnownMetrics().Meant(word); approximate && meant != nil && !strings.Contains(meant[0], "_"+word) {
 		all = append(all, asMetric(meant[0]))
 	}
 	if name, value, ok := strings.Cut(word, "="); ok && isSettingName(name) {

@@ -17,7 +17,7 @@ import (
 	"interleave/internal/course/run/stepwise"
 	"interleave/internal/course/schedule"
 	"interleave/internal/experiment/prototest"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
 
@@ -277,7 +277,7 @@ func (r reader) goal(n ast.Node) error {
 		return errors.New("it applies to simulations: want the key run too")
 	}
 	return r.each(n, "goal", func(text string) error {
-		conditions, err := metric.Threshold.Parse(reports.KnownMetrics(), strings.ReplaceAll(text, " txn/s", "/s"))
+		conditions, err := metric.Threshold.Parse(result.KnownMetrics(), strings.ReplaceAll(text, " txn/s", "/s"))
 		if err != nil {
 			return fmt.Errorf("%.80q is not allowed: %w", text, err)
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/gate"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
@@ -16,6 +17,7 @@ import (
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/prototest"
 	"interleave/internal/render/runtext"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -181,7 +183,7 @@ func (m *Simulation) checkGoal() *property.Failure {
 	var missed []string
 	var details string
 	for _, condition := range m.Assignment.Goal {
-		if text, met := reports.CheckThresholds(metric.Conjunction{condition}, m.Results, layout.ScreenWidth); !met {
+		if text, verdict := summary.CheckThresholds(metric.Conjunction{condition}, m.Results, layout.ScreenWidth); verdict != gate.Met {
 			missed, details = append(missed, condition.String()), details+text
 		}
 	}

@@ -20,7 +20,7 @@ import (
 
 // Explicit returns copies of the results whose specs state every default that has changed between their
 // releases. A parameter becomes a setting of its own, so that runs are still paired by their other
-// parameters. The copies are only for reports.Compare and reports.CompareNearest.
+// parameters. The copies are only for regress.Compare and regress.CompareNearest.
 func Explicit(old, new []*reports.Result) (_, _ []*reports.Result) {
 	all := slices.Concat(old, new)
 	if !slices.ContainsFunc(all, func(r *reports.Result) bool { return r.Version != all[0].Version }) {

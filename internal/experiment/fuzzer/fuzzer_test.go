@@ -140,8 +140,8 @@ func TestLivelockAfterAStallIsContention(t *testing.T) {
 		engine := pool.Engine(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 			switch {
 			case r.HasFaults():
-				progress := reports.Check{Name: "progress", Status: reports.CheckFailed, Verdict: verdict}
-				return &reports.Result{Verdict: reports.VerdictStalled, Why: "no leader", Checks: []reports.Check{progress}}, nil
+				progress := result.Check{Name: "progress", Status: result.CheckFailed, Verdict: verdict}
+				return &reports.Result{Verdict: reports.VerdictStalled, Why: "no leader", Checks: []result.Check{progress}}, nil
 			case r.Rate > 0:
 				return &reports.Result{Verdict: reports.VerdictLivelocked}, nil
 			}
@@ -170,8 +170,8 @@ func TestLackOfProgressWithoutFaults(t *testing.T) {
 func TestStallIsExcusedOnlyWhereProgressIsNotRequired(t *testing.T) {
 	for reason, want := range map[result.SkipReason]excuse{result.SkipFaultsPreventProgress: disconnected, result.SkipInconclusive: noExcuse} {
 		engine := pool.Engine(func(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
-			check := reports.Check{Name: "progress", Status: reports.CheckSkipped, Reason: reason}
-			return &reports.Result{Verdict: reports.VerdictStalled, Checks: []reports.Check{check}}, nil
+			check := result.Check{Name: "progress", Status: result.CheckSkipped, Reason: reason}
+			return &reports.Result{Verdict: reports.VerdictStalled, Checks: []result.Check{check}}, nil
 		})
 		o, err := judge{engine, defaultTimeout}.try(t.Context(), caseOf(t, "protocol=2pl", "pause:n1@0s"))
 		if err != nil || o.excuse != want || (o.failure == nil) != (want == disconnected) {

@@ -110,14 +110,14 @@ func (j judge) try(ctx context.Context, c Case) (outcome, error) {
 
 // progressRequired reports false if the progress check was skipped because of the faults in effect.
 func progressRequired(r *reports.Result) bool {
-	return !slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Reason == result.SkipFaultsPreventProgress })
+	return !slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Reason == result.SkipFaultsPreventProgress })
 }
 
 // livelocked reports whether the run livelocked. That can also happen after the measurement has
 // stalled for lack of a majority: only the progress check then says so.
 func livelocked(r *reports.Result) bool {
 	return r.Verdict == reports.VerdictLivelocked || r.Verdict == reports.VerdictStalled &&
-		slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Verdict == reports.VerdictLivelocked })
+		slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Verdict == reports.VerdictLivelocked })
 }
 
 // withoutFaults returns a run of r without faults that makes no progress, or an empty result. It

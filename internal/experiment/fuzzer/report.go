@@ -14,7 +14,6 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/internal/render/suggest"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/rng"
@@ -95,7 +94,7 @@ func (r *Report) add(number int, o outcome) {
 		if slices.ContainsFunc(res.Resources.Messages, isRecovery) {
 			r.inDoubt++
 		}
-		if slices.ContainsFunc(res.Checks, func(c reports.Check) bool { return c.Status == result.CheckWarning }) {
+		if slices.ContainsFunc(res.Checks, func(c result.Check) bool { return c.Status == result.CheckWarning }) {
 			r.undercharged = append(r.undercharged, number)
 		}
 		if _, inexact := note.Find(res.NoteDetails, note.ModelInexact); !inexact && sim.HasExactModel(&o.run) {
@@ -142,7 +141,7 @@ func (r *Report) addOverload(deadline bool, plan fault.Plan) {
 	}
 }
 
-func isRecovery(t reports.Traffic) bool {
+func isRecovery(t result.Traffic) bool {
 	return t.Kind == wire.MsgStatus.String() || t.Kind == wire.MsgInquire.String()
 }
 

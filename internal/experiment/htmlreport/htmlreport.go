@@ -13,6 +13,7 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/search"
+	"interleave/internal/render/overview"
 	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/page"
@@ -55,7 +56,7 @@ func DrawPictures(ctx context.Context, replay Replay, results []*reports.Result,
 // DrawClients draws what the clients did in a comparison. It replays the beginning of a few
 // runs, which is cheaper than recording every run. It returns nil if there is nothing to draw.
 func DrawClients(ctx context.Context, replay Replay, results []*reports.Result) (*timeline.Clients, error) {
-	plan := timeline.NewPlan(reports.Ranking{}.ChartOverview(results))
+	plan := timeline.NewPlan(overview.Ranking{}.ChartOverview(results))
 	if plan == nil || ctx.Err() != nil {
 		return nil, nil
 	}
@@ -96,12 +97,12 @@ func Layout(s *spec.Spec) dimension.Layout {
 }
 
 // Write writes the report, with the question, the source and the layout that s names.
-func Write(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by reports.Ranking) error {
+func Write(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by overview.Ranking) error {
 	return WritePart(w, s, results, pictures, by, search.Part{})
 }
 
 // WritePart is like Write for the results of one part of a sweep, which the heading then names.
-func WritePart(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by reports.Ranking, part search.Part) error {
+func WritePart(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pictures, by overview.Ranking, part search.Part) error {
 	about := page.About{Question: s.Get("question"), Source: s.Get("source")}
 	if part.Count > 0 {
 		about.Question = fmt.Sprintf("Only part %v of the runs: %s", part, cmp.Or(about.Question, "protocol comparison"))

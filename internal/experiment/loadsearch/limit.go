@@ -23,14 +23,14 @@ const limitResolution = 100
 type Limit struct {
 	Search
 	confirmation *confirmation
-	condition    *reports.Condition
+	condition    *Condition
 	setting      string // clients, or rate in an open loop
 	start        int
 	runs         []spec.Run // They differ only in their seed.
 }
 
 // NewLimits returns a search for each group of runs that differ only in their seed.
-func NewLimits(runs []spec.Run, condition *reports.Condition) ([]*Limit, error) {
+func NewLimits(runs []spec.Run, condition *Condition) ([]*Limit, error) {
 	var all []*Limit
 	starts := map[string]bool{} // the rows, without their load
 	for _, row := range seeds.Group(runs) {

@@ -7,14 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
 func limitsOf(t *testing.T, bound int, settings ...string) ([]*Limit, error) {
 	t.Helper()
-	condition, err := reports.ParseCondition(fmt.Sprint("throughput > ", bound))
+	condition, err := ParseCondition(fmt.Sprint("throughput > ", bound))
 	if err != nil {
 		t.Fatal(err)
 	}

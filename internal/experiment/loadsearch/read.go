@@ -12,20 +12,18 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/reportjson"
 	"interleave/internal/render/summary"
-	"interleave/reports"
 	"interleave/reports/result"
 )
 
 // NewOutcome returns the outcome of --until, so far without limits and runs.
-func NewOutcome(condition *reports.Condition) *summary.LoadSearch {
-	until, _ := metric.Until.Parse(result.KnownMetrics(), condition.Text) // the text of a parsed condition
-	return &summary.LoadSearch{Condition: condition.Text, Until: until}
+func NewOutcome(condition *Condition) *summary.LoadSearch {
+	return &summary.LoadSearch{Condition: condition.Text, Until: condition.all}
 }
 
 // ReadOutcome reads the JSON of a finished --until, as this release or an earlier one wrote it. That file has only the
 // commands of the runs on fresh seeds, whose results must be among stored. The outcome has no limits if the file has
 // none, as before release 0.9.
-func ReadOutcome(text []byte, condition *reports.Condition, stored []*result.Result) (*summary.LoadSearch, error) {
+func ReadOutcome(text []byte, condition *Condition, stored []*result.Result) (*summary.LoadSearch, error) {
 	s := NewOutcome(condition)
 	var err error
 	if s.Runs, err = result.ReadJSON(bytes.NewReader(text)); err != nil {
@@ -88,7 +86,7 @@ func intervalsIn(figures []result.SeedFigure, metrics []metric.Metric) (interval
 // addTooHighCommands completes the limits of releases 0.9 to 0.11, which do not say which runs showed a load to be too
 // high. Those are the row's runs on the given seeds if they meet the condition, and otherwise its runs on fresh seeds.
 // tried are the runs of the JSON, whose rows are in the order of the limits.
-func addTooHighCommands(limits []result.LoadLimit, condition *reports.Condition, tried, stored []*result.Result) error {
+func addTooHighCommands(limits []result.LoadLimit, condition *Condition, tried, stored []*result.Result) error {
 	if !slices.ContainsFunc(limits, func(l result.LoadLimit) bool { return l.TooHigh != 0 && l.TooHighCommands == nil }) {
 		return nil
 	}

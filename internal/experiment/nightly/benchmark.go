@@ -8,11 +8,12 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
-	"interleave/reports"
+	"interleave/internal/render/changes"
 	"interleave/sim/programs"
 )
 
@@ -53,7 +54,7 @@ func (n *night) benchmark(ctx context.Context, base *entry) error {
 	if err != nil || workloads == nil {
 		return err
 	}
-	w, speed, err := slowest(workloads, n.job.Pairs, func(w workload, pairs int) (reports.Speed, error) {
+	w, speed, err := slowest(workloads, n.job.Pairs, func(w workload, pairs int) (regress.Speed, error) {
 		speed, _, err := timePrograms(ctx, old, new, slices.Concat(w.arguments, w.files), pairs, func(int) {})
 		return speed, err
 	})
@@ -64,13 +65,13 @@ func (n *night) benchmark(ctx context.Context, base *entry) error {
 		return nil
 	}
 	n.entry.CPURatio = speed.Factor
-	r.announce(title, speed.String())
+	r.announce(title, changes.Speed(&speed))
 	if !speed.Slower() {
 		r.paragraph(title, "Timed: "+command)
 		return nil
 	}
 	r.announce(title, "Timed: "+command)
-	r.findings = append(r.findings, title+": SLOWER  "+speed.String())
+	r.findings = append(r.findings, title+": SLOWER  "+changes.Speed(&speed))
 	r.problems = append(r.problems, "the executable uses more CPU time than the baseline's")
 	if r.suspect == nil {
 		r.suspect = &suspectRange{since: base, title: base.label("the baseline"), settings: w.settings, cpuTime: true}
@@ -104,7 +105,7 @@ func (n *night) workloads() (all []workload, untimed int, err error) {
 
 // slowest finds the workload that seems to have slowed most, and times it afresh, so that the choice does not bias the
 // test. A sum over all workloads would hide one slow protocol among many. On an error, it returns the workload that failed.
-func slowest(all []workload, pairs int, measure func(w workload, pairs int) (reports.Speed, error)) (workload, reports.Speed, error) {
+func slowest(all []workload, pairs int, measure func(w workload, pairs int) (regress.Speed, error)) (workload, regress.Speed, error) {
 	worst, factor := all[0], 0.0
 	if len(all) > 1 {
 		for _, w := range all {

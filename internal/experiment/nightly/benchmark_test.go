@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/analysis/regress"
 	"interleave/reports"
 	"interleave/sim/programs"
 	"interleave/sim/spec"
@@ -24,9 +25,9 @@ func TestSlowestWorkloadIsTimedAfresh(t *testing.T) {
 			all = append(all, workload{settings: name})
 		}
 		log := ""
-		w, speed, err := slowest(all, 20, func(w workload, pairs int) (reports.Speed, error) {
+		w, speed, err := slowest(all, 20, func(w workload, pairs int) (regress.Speed, error) {
 			log += fmt.Sprint(w.settings, pairs, " ")
-			return reports.Speed{Factor: map[string]float64{"a": 1, "b": 10, "c": 2}[w.settings]}, map[string]error{"x": io.EOF}[w.settings]
+			return regress.Speed{Factor: map[string]float64{"a": 1, "b": 10, "c": 2}[w.settings]}, map[string]error{"x": io.EOF}[w.settings]
 		})
 		wantEqual(t, names, fmt.Sprintf("%s→ %s %v %v", log, w.settings, speed.Factor, err), want)
 	}
@@ -36,7 +37,7 @@ func TestSlowestWorkloadIsTimedAfresh(t *testing.T) {
 func TestOwnWorkloadIsTimed(t *testing.T) {
 	var arguments string
 	t.Cleanup(func() { timePrograms = programs.Time })
-	timePrograms = func(_ context.Context, old, new string, args []string, pairs int, _ func(int)) (reports.Speed, [2][]*reports.Result, error) {
+	timePrograms = func(_ context.Context, old, new string, args []string, pairs int, _ func(int)) (regress.Speed, [2][]*reports.Result, error) {
 		arguments = strings.Join(args, " ")
 		times := func(program string) []time.Duration {
 			took := time.Second
@@ -45,7 +46,7 @@ func TestOwnWorkloadIsTimed(t *testing.T) {
 			}
 			return slices.Repeat([]time.Duration{took}, pairs)
 		}
-		return reports.NewSpeed(times(old), times(new), nil, nil), [2][]*reports.Result{}, nil
+		return regress.MeasureSpeed(times(old), times(new), nil, nil), [2][]*reports.Result{}, nil
 	}
 	f := newFixture(t)
 	f.spec, f.engine = "distribution: uniform\nrequests: 10001\nprotocol: [2pl, silo]\n", withRate(1000)

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/analysis/regress"
 	"interleave/internal/base/layout"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -20,7 +21,7 @@ func (f *fixture) scaleThroughput(factor float64) {
 	f.engine = after(withFsync("500us"), func(run spec.Run, r *reports.Result) {
 		r.Throughput = factor * (1000 + float64(run.Seed))
 		r.Digest += strconv.FormatFloat(factor, 'f', -1, 64)
-		r.Confidence.Batches, r.Confidence.Throughput = 20, reports.Interval{Mean: r.Throughput, Half: 6}
+		r.Confidence.Batches, r.Confidence.Throughput = 20, result.Interval{Mean: r.Throughput, Half: 6}
 	})
 }
 

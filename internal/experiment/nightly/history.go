@@ -12,6 +12,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 )
 
@@ -67,7 +68,7 @@ type summary struct {
 	P99NS      float64 `json:"p99_ns"`
 	// PeakClients is the load that a search chose, or 0 for a fixed load.
 	PeakClients int `json:"peak_clients,omitempty"`
-	// ProtocolMetrics are those of reports.Entry.ProtocolMetrics, by name. Totals are per commit.
+	// ProtocolMetrics are those of overview.Entry.ProtocolMetrics, by name. Totals are per commit.
 	ProtocolMetrics map[string]float64 `json:"protocol_metrics,omitempty"`
 }
 
@@ -91,7 +92,7 @@ func (s *summary) value(name string) float64 {
 func summarize(results []*reports.Result) []summary {
 	rounded := func(x, scale float64) float64 { return math.Round(x*scale) / scale }
 	var all []summary
-	o := reports.NewOverview(results)
+	o := overview.New(results)
 	for i := range o.Scenes {
 		for j := range o.Scenes[i].Entries {
 			e := &o.Scenes[i].Entries[j]

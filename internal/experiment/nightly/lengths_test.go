@@ -11,6 +11,7 @@ import (
 	"interleave/internal/analysis/regress"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -103,7 +104,7 @@ func TestLimitsOfLengthening(t *testing.T) {
 		want int
 	}{
 		{func(_ spec.Run, r *reports.Result) { r.Verdict = reports.VerdictLivelocked }, 0},
-		{func(_ spec.Run, r *reports.Result) { r.Starvation = &reports.Starvation{OverThreshold: r.Requests()} }, 0},
+		{func(_ spec.Run, r *reports.Result) { r.Starvation = &result.Starvation{OverThreshold: r.Requests()} }, 0},
 		{func(_ spec.Run, r *reports.Result) { r.WindowNS *= 100 }, 9000},                                        // a quarter of an hour
 		{func(_ spec.Run, r *reports.Result) { r.Throughput, r.Operations = 0, 0 }, twoDigits(2000 * 4 * 4 * 4)}, // three blind pilots
 	} {

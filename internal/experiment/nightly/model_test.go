@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -18,12 +19,12 @@ import (
 type measures struct{ throughput, mean, p99, noise float64 }
 
 func (m measures) result(requests int) *reports.Result {
-	interval := func(x float64) reports.Interval { return reports.Interval{Mean: x, Half: 2.093 * m.noise * x} }
+	interval := func(x float64) result.Interval { return result.Interval{Mean: x, Half: 2.093 * m.noise * x} }
 	return &reports.Result{
 		Version: sim.Version, Verdict: reports.VerdictOK, Digest: fmt.Sprint(m, requests), ValueDigest: "values",
 		Committed: uint64(requests), Operations: 10 * uint64(requests), WindowNS: int64(1e9 * float64(requests) / m.throughput), Throughput: m.throughput,
-		Latency:    reports.Latency{Count: uint64(requests), MeanNS: int64(m.mean), P99NS: int64(m.p99)},
-		Confidence: reports.Confidence{Batches: 20, Throughput: interval(m.throughput), LatencyNS: interval(m.mean), P99NS: new(interval(m.p99))},
+		Latency:    result.Latency{Count: uint64(requests), MeanNS: int64(m.mean), P99NS: int64(m.p99)},
+		Confidence: result.Confidence{Batches: 20, Throughput: interval(m.throughput), LatencyNS: interval(m.mean), P99NS: new(interval(m.p99))},
 	}
 }
 

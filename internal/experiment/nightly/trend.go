@@ -16,8 +16,8 @@ import (
 	"interleave/internal/render/frame"
 	"interleave/internal/render/seriesstyle"
 	"interleave/internal/render/svgtext"
-	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/result"
 )
 
 const (
@@ -28,7 +28,7 @@ const (
 // charted returns the metrics that have a chart per scenario: throughput, p99 latency, the load of a peak, and the
 // protocols' own.
 func charted(nights []entry) metric.Set {
-	known, own := reports.KnownMetrics(), map[string]float64{}
+	known, own := result.KnownMetrics(), map[string]float64{}
 	for _, e := range nights {
 		for _, s := range e.Runs {
 			maps.Copy(own, s.ProtocolMetrics)

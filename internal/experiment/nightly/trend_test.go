@@ -9,7 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/reports"
+	"interleave/internal/base/units"
+	"interleave/reports/result"
 )
 
 func TestTrendChartsAreWellFormed(t *testing.T) {
@@ -59,7 +60,7 @@ func TestTrendShowsZeroThroughput(t *testing.T) {
 		d.add(entry{Time: "2026-01-01T02:00:00Z", ID: fmt.Sprint(i), Runs: []summary{{Protocol: "2pl", Throughput: throughput}}})
 	}
 	must(t, d.writeTrend())
-	wantText(t, readFile(t, d.path(trendFile)), "2pl: "+reports.FormatRate(0)+" txn/s", ">0%<")
+	wantText(t, readFile(t, d.path(trendFile)), "2pl: "+units.Rate(0)+" txn/s", ">0%<")
 }
 
 func TestTrendUsesTheColoursOfOtherCharts(t *testing.T) {
@@ -107,7 +108,7 @@ func TestLinesAreRelativeToTheirFirstValue(t *testing.T) {
 	for _, s := range []summary{{Scenario: "other", P99NS: 1}, {P99NS: 4e6}, {Protocol: "other", P99NS: 1}, {P99NS: 5e6}, {P99NS: 5e6}, {P99NS: 3e6}} {
 		nights = append(nights, entry{Time: "2026-01-01T02:00:00Z", Runs: []summary{s}})
 	}
-	all := lines(reports.KnownMetrics().MustParse("p99"), "", map[string]int{"": 0}, nights)
+	all := lines(result.KnownMetrics().MustParse("p99"), "", map[string]int{"": 0}, nights)
 	wantEqual(t, "values", all[0].values, []float64{0, 1, 0, 1.25, 1.25, 0.75})
 	wantEqual(t, "markers", strings.Count(string(chart("", nights, nil, all)), `class="point"`), 3)
 }

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/protofile"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/store"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/figures"
 	"interleave/sim/spec"
@@ -67,9 +68,9 @@ func addSources(files map[string]string, hasRun func(protocol string) bool) {
 }
 
 // rankingOf returns the ranking and the layout that a spec has for its results.
-func rankingOf(s *spec.Spec, results []*reports.Result) (by reports.Ranking, err error) {
+func rankingOf(s *spec.Spec, results []*reports.Result) (by overview.Ranking, err error) {
 	if name := s.Get("metric"); name != "" {
-		if by, err = reports.RankResultsBy(name, results); err != nil {
+		if by, err = overview.RankResultsBy(name, results); err != nil {
 			return by, exit.Badf("metric: %w", err)
 		}
 	}

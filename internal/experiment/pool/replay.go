@@ -187,7 +187,7 @@ func firstDifference(a, b *reports.Result) (string, error) {
 // comparableFields returns the JSON fields of r without those that say what executed it.
 func comparableFields(r reports.Result) (fields map[string]json.RawMessage, err error) {
 	r.Spec, r.Command, r.RaftModel, r.Wall = nil, "", false, nil
-	r.Checks = slices.DeleteFunc(slices.Clone(r.Checks), func(c reports.Check) bool { return c.Name == result.ReplicasCheck })
+	r.Checks = slices.DeleteFunc(slices.Clone(r.Checks), func(c result.Check) bool { return c.Name == result.ReplicasCheck })
 	text, err := json.Marshal(&r)
 	if err == nil {
 		err = json.Unmarshal(text, &fields)

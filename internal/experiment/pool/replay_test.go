@@ -87,7 +87,7 @@ func TestSnapshots(t *testing.T) {
 }
 
 func hasCheck(r *reports.Result, name string) bool {
-	return slices.ContainsFunc(r.Checks, func(c reports.Check) bool { return c.Name == name })
+	return slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Name == name })
 }
 
 func TestModelReportsOnlyItsOwnChecks(t *testing.T) {

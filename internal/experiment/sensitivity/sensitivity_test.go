@@ -56,7 +56,7 @@ func noisy(m model) search.Executor {
 		for _, j := range jobs {
 			r := &j.Spec
 			out := &reports.Result{Command: r.Command(), Verdict: reports.VerdictOK, Throughput: 1000, Committed: 1000}
-			out.Classes, out.Isolation.Promised = []reports.Class{{Name: "all", Committed: 1000}}, r.Guarantees()[0]
+			out.Classes, out.Isolation.Promised = []result.Class{{Name: "all", Committed: 1000}}, r.Guarantees()[0]
 			if out.Spec, err = json.Marshal(r); err != nil {
 				return nil, err
 			}

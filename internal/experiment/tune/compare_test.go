@@ -79,7 +79,7 @@ func TestGainsFollowTheRulesOfARanking(t *testing.T) {
 		{"a transient", " --crash n1@300ms+2s", func(r *reports.Result) { r.Evidence().Drifts = true }, tunereport.NotSignificant, "not tested", "Not in steady state: "},
 	} {
 		report, _ := tuned(t, "--protocol occ"+c.flags, Options{Minimize: "p99", Vary: []string{"mpl=4"}, Budget: 40}, func(r *spec.Run, out *reports.Result) {
-			out.Classes = []reports.Class{{Name: "short", Committed: 800}, {Name: "long", Committed: 200}}
+			out.Classes = []result.Class{{Name: "short", Committed: 800}, {Name: "long", Committed: 200}}
 			if r.MPL > 0 {
 				out.Latency.P99NS = 50e6
 				c.change(out)

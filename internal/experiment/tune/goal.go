@@ -11,6 +11,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
+	"interleave/internal/render/overview"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -35,7 +36,7 @@ func newGoal(o *Options, runs ...spec.Run) (*goal, error) {
 	}
 	g := &goal{metrics: []metric.Metric{objective}}
 	for _, text := range o.SubjectTo {
-		all, err := metric.Constraint.Parse(reports.KnownMetrics(), text)
+		all, err := metric.Constraint.Parse(result.KnownMetrics(), text)
 		if err != nil {
 			return nil, message.ErrorIn("subject-to", "%q: %w", text, err)
 		}
@@ -47,8 +48,8 @@ func newGoal(o *Options, runs ...spec.Run) (*goal, error) {
 	if len(runs) > 0 && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Deadline == "" }) {
 		g.index(result.MissedMetric.Metric)
 	}
-	throughput := g.index(reports.Ranking{}.Metric())
-	g.index(reports.KnownMetrics().MustParse("p99"))
+	throughput := g.index(overview.Ranking{}.Metric())
+	g.index(result.KnownMetrics().MustParse("p99"))
 	if !slices.ContainsFunc(g.constraints, func(c racing.Constraint) bool { return c.Metric == throughput && c.Sign > 0 }) && throughput != 0 {
 		g.add("throughput >= "+units.Share(leastThroughput)+" of the default",
 			racing.Constraint{Metric: throughput, Sign: 1, Of: racing.OfDefault, Factor: leastThroughput})
@@ -69,9 +70,9 @@ func parseObjective(o *Options, runs []spec.Run) (metric.Metric, error) {
 	case o.Maximize == "" && spec.AnyDeadline(runs...):
 		return result.GoodputMetric.Metric, nil
 	case o.Maximize == "":
-		return reports.Ranking{}.Metric(), nil
+		return overview.Ranking{}.Metric(), nil
 	}
-	m, err := reports.KnownMetrics().Parse(text)
+	m, err := result.KnownMetrics().Parse(text)
 	switch {
 	case err != nil:
 		return m, message.ErrorIn(flag, "%w", err)

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/analysis/tunereport"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -61,16 +62,16 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 		for _, job := range jobs {
 			r := job.Spec
 			all = append(all, r)
-			result := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: reports.Latency{Count: 1000, P99NS: 1e8}}
-			result.RaftModel = job.Mode == pool.OnModel
-			result.Spec, _ = r.MarshalJSON()
-			result.Isolation.Promised = r.Guarantees()[0]
-			model(&r, result)
-			result.Throughput = float64(result.Committed) / (float64(result.WindowNS) / 1e9)
-			if result.Classes == nil {
-				result.Classes = []reports.Class{{Name: "all", Committed: result.Committed, GivenUp: result.GivenUp}}
+			res := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: result.Latency{Count: 1000, P99NS: 1e8}}
+			res.RaftModel = job.Mode == pool.OnModel
+			res.Spec, _ = r.MarshalJSON()
+			res.Isolation.Promised = r.Guarantees()[0]
+			model(&r, res)
+			res.Throughput = float64(res.Committed) / (float64(res.WindowNS) / 1e9)
+			if res.Classes == nil {
+				res.Classes = []result.Class{{Name: "all", Committed: res.Committed, GivenUp: res.GivenUp}}
 			}
-			results = append(results, result)
+			results = append(results, res)
 		}
 		return results, nil
 	})
@@ -138,7 +139,7 @@ func TestObjectiveCannotBeMetByDoingLess(t *testing.T) {
 		"few commits":    func(r *reports.Result) { r.Committed = 400 },
 		"livelock":       func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked },
 		"backlog":        func(r *reports.Result) { r.Evidence().Backlog.Grows = true },
-		"overload":       func(r *reports.Result) { r.Starvation = &reports.Starvation{OverThreshold: r.Requests()} },
+		"overload":       func(r *reports.Result) { r.Starvation = &result.Starvation{OverThreshold: r.Requests()} },
 		"transient":      func(r *reports.Result) { r.Evidence().Drifts = true },
 		"a failed check": func(r *reports.Result) { r.Verdict = reports.VerdictIsolation },
 	} {

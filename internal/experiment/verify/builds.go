@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/outcome"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // ignoreBuildDifferences copies from repeated to stored what any two builds may report differently about the same
@@ -26,7 +27,7 @@ func ignoreBuildDifferences(stored, repeated *reports.Result) {
 	maps.Copy(counters, repeated.ProtocolExtra)
 	maps.Copy(counters, stored.ProtocolExtra)
 	stored.ProtocolExtra = counters
-	if !slices.ContainsFunc(repeated.Checks, func(c reports.Check) bool { return c.Status == reports.CheckFailed }) {
+	if !slices.ContainsFunc(repeated.Checks, func(c result.Check) bool { return c.Status == result.CheckFailed }) {
 		stored.Checks = repeated.Checks // A build may add checks.
 	}
 	// Only the observed isolation level must match. A bounded search selects the dependency cycles to show and

@@ -157,7 +157,7 @@ func differingMetrics(x, y []byte) string {
 		return "  the results are not valid JSON\n"
 	}
 	var out bytes.Buffer
-	for _, m := range reports.Metrics() {
+	for _, m := range runresult.Fields() {
 		if !bytes.Equal(a[m.Name], b[m.Name]) {
 			fmt.Fprintf(&out, "  %s: %s and %s\n", m.Name, a[m.Name], b[m.Name])
 		}

@@ -85,7 +85,7 @@ func Any(results []*result.Result) bool {
 	return slices.ContainsFunc(results, func(r *result.Result) bool { return r.Row != nil })
 }
 
-// Table is a table of reports.Ranking.WriteTables. Each row starts with its name and its protocol.
+// Table is a table of overview.Ranking.WriteTables. Each row starts with its name and its protocol.
 type Table struct {
 	Title  string
 	Heads  []string

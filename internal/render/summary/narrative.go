@@ -20,7 +20,7 @@ import (
 )
 
 // Narrative is the text of a summary in separate pieces, for the HTML report and the web UI.
-// reports.Overview documents the fields, and calls the headline Answer.
+// overview.Overview documents the fields, and calls the headline Answer.
 type Narrative struct {
 	Settings, Passed, Failures, Bounds                string
 	Headline, Notes, Starved, OwnSettings, Placements []string

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -175,7 +176,7 @@ func TestStatusRecovery(t *testing.T) {
 func TestProgressAllowsForExpiry(t *testing.T) {
 	r := simulate(t, "keys=4 ops=3 update=1 clients=4 replicas=1 election-timeout=20ms rpc-timeout=10ms duration=100ms "+
 		"replication=raft seed=2 param=txn-expiry=20s fault=client-death:c0+c1@50ms")
-	if r.Verdict != reports.VerdictOK || !slices.Contains(r.Checks, reports.Check{Name: "progress", Status: reports.CheckPassed}) {
+	if r.Verdict != reports.VerdictOK || !slices.Contains(r.Checks, result.Check{Name: "progress", Status: result.CheckPassed}) {
 		t.Errorf("verdict %s (%s), checks %v; want progress to pass", r.Verdict, r.Why, r.Checks)
 	}
 }

@@ -1,4 +1,6 @@
-package reports
+// Package overview prepares a comparison for charts and pages. An [Overview] has its values by configuration and the
+// text of its summary, and a [Ranking] selects the metric and the layout.
+package overview
 
 import (
 	"bytes"
@@ -7,11 +9,9 @@ import (
 	"interleave/internal/analysis/dimension"
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/render/ranktext"
 	"interleave/internal/render/summary"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
 )
 
 // Overview is a comparison prepared for charts and pages: the values by configuration, and the text of
@@ -35,8 +35,7 @@ type Overview struct {
 	Bounds string
 	// Placements has a line for each placement of leaders, followers and services in several zones.
 	Placements []string
-	// View has the dimensions of the Scenes, which correspond to its configurations, and the x-axis of the charts. It is
-	// part of the simulator's implementation.
+	// View has the dimensions of the Scenes, which correspond to its configurations, and the x-axis of the charts.
 	View *rank.View
 }
 
@@ -54,15 +53,15 @@ type Entry struct {
 	Name         string // the protocol, with its parameters if they vary
 	Label        string // Name for display, such as "calvin (stored procedures)"
 	Serializable bool   // it guarantees serializability or more
-	Runs         []*Result
+	Runs         []*result.Result
 	Unsteady     bool // the runs are not in steady state
 
-	Throughput, AbortRatio, P99NS, Starved Interval
+	Throughput, AbortRatio, P99NS, Starved result.Interval
 	Classes                                []ClassEntry // by transaction class, if there are several
 
 	// Value is the value of the metric by which protocols are ranked. It is not valid if Undefined is set, which
 	// means that the metric is undefined in at least one run.
-	Value     Interval
+	Value     result.Interval
 	Undefined bool
 }
 
@@ -70,7 +69,7 @@ type Entry struct {
 type ClassEntry struct {
 	Name           string
 	Committed      uint64
-	P99NS, Starved Interval
+	P99NS, Starved result.Interval
 }
 
 // Class returns the metrics of the named class, or nil.
@@ -83,11 +82,11 @@ func (e *Entry) Class(name string) *ClassEntry {
 	return nil
 }
 
-// NewOverview compares one or more results, and ranks them by throughput.
-func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(results) }
+// New compares one or more results, and ranks them by throughput.
+func New(results []*result.Result) *Overview { return Ranking{}.NewOverview(results) }
 
 // NewOverview compares one or more results, and ranks the protocols by the metric of this ranking.
-func (by Ranking) NewOverview(results []*Result) *Overview {
+func (by Ranking) NewOverview(results []*result.Result) *Overview {
 	c := rank.Compare(by.by, results)
 	v := &rank.View{Comparison: c}
 	v.Axis, _ = dimension.Longest(c.Points(), dimension.Dimension{})
@@ -95,8 +94,8 @@ func (by Ranking) NewOverview(results []*Result) *Overview {
 }
 
 // ChartOverview is like NewOverview, but arranges the scenes as the charts of the command do. The values of a protocol's
-// parameter may then be scenes instead of entries. It is part of the simulator's implementation.
-func (by Ranking) ChartOverview(results []*Result) *Overview {
+// parameter may then be scenes instead of entries.
+func (by Ranking) ChartOverview(results []*result.Result) *Overview {
 	c, v := rank.Compare(by.by, results), by.view(results)
 	text := summary.Narrate(c, results, nil)
 	if !slices.Equal(c.Swept, v.Swept) { // These remarks must use the names of the legend.
@@ -134,7 +133,7 @@ func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
 func besidePredictions(entries []Entry) (arranged []Entry) {
 	predicts := func(e, measured Entry) bool {
 		return e.Runs[0].Measured == nil && measured.Runs[0].Measured != nil &&
-			slices.ContainsFunc(e.Runs, func(r *Result) bool { return bytes.Equal(r.Spec, measured.Runs[0].Spec) })
+			slices.ContainsFunc(e.Runs, func(r *result.Result) bool { return bytes.Equal(r.Spec, measured.Runs[0].Spec) })
 	}
 	if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Runs[0].Measured != nil }) {
 		return entries
@@ -165,15 +164,6 @@ func entryOf(v *rank.Variant) Entry {
 	}
 	return e
 }
-
-// Committed returns the number of requests that committed, over all seeds.
-func (e *Entry) Committed() uint64 { return runset.Committed(e.Runs) }
-
-// Parts returns the mean latency of a committed request, by component.
-func (e *Entry) Parts() (parts wire.Parts) { return runset.MeanBreakdown(e.Runs) }
-
-// Aborted returns the share of finished attempts that were aborted for the given reason.
-func (e *Entry) Aborted(reason string) float64 { return runset.AbortShare(e.Runs, reason) }
 
 // ProtocolMetrics returns the registered abort reasons and the counters that occur in the entry's
 // runs, except for diagnostic counters.

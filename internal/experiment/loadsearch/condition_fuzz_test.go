@@ -1,4 +1,4 @@
-package reports
+package loadsearch
 
 import (
 	"slices"
@@ -17,7 +17,7 @@ func FuzzParseCondition(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if again, err := ParseCondition(c.Text); err != nil || !slices.Equal(*again.all, *c.all) {
+		if again, err := ParseCondition(c.Text); err != nil || !slices.Equal(again.all, c.all) {
 			t.Fatalf("%+v is read back as %+v, %v", c, again, err)
 		}
 	})
