@@ -34,7 +34,7 @@ func (d Departure) WithSetting(name, value string) Departure {
 	return d
 }
 
-// Message returns Text with its reference to a setting. It is part of the simulator's implementation.
+// Message returns Text with its reference to a setting.
 func (d Departure) Message() message.Message { return message.Restore(d.Text, d.message) }
 
 // RunSummary describes a finished run. Its counts cover the measurement window.

@@ -7,7 +7,7 @@ import (
 	"interleave/internal/base/note"
 )
 
-// Evidence returns the evidence of the run, for a detector to add to. It is part of the simulator's implementation.
+// Evidence returns the evidence of the run, for a detector to add to.
 func (r *Result) Evidence() *outcome.Evidence { return &r.evidence }
 
 // Unsteady explains why the run is not in steady state. It returns "" if there is no sign of that.

@@ -95,12 +95,11 @@ type LoadLimit struct {
 	TooHighCommands []string `json:"too_high_commands,omitempty"`
 }
 
-// SetUnmeasured records the commands of the runs that the same measurement lacks, and calls MissOthers. It is part of the
-// simulator's implementation.
+// SetUnmeasured records the commands of the runs that the same measurement lacks, and calls MissOthers.
 func (r *Result) SetUnmeasured(commands []string) {
 	r.unmeasured = commands
 	r.MissOthers(len(commands))
 }
 
-// Unmeasured returns what SetUnmeasured or the result's file has recorded. It is part of the simulator's implementation.
+// Unmeasured returns what SetUnmeasured or the result's file has recorded.
 func (r *Result) Unmeasured() []string { return r.unmeasured }

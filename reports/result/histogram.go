@@ -28,7 +28,7 @@ func definePercentile(p float64) Definition {
 }
 
 // Histograms returns the latencies of the committed requests of k, and the ages of its unfinished ones. Those of all requests
-// are not stored, but merged from those of the classes. It is part of the simulator's implementation.
+// are not stored, but merged from those of the classes.
 func (r *Result) Histograms(k *Class) (committed, unfinished percentile.Histogram) {
 	classes := []Class{*k}
 	if k.Name == metric.All {

@@ -30,13 +30,13 @@ var migrations = []struct {
 }
 
 // Deviations are the ways in which a stored run was modelled or measured differently from any run of this release, and
-// which its other fields do not show. It is part of the simulator's implementation.
+// which its other fields do not show.
 type Deviations struct {
 	NearestRank bool // the rank of a percentile was rounded to the nearest integer, and not up
 	OwnHotSets  bool // each client moved a hot set of its own, if the distribution has a moving one
 }
 
-// Deviations returns the zero value unless the result was read. It is part of the simulator's implementation.
+// Deviations returns the zero value unless the result was read.
 func (r *Result) Deviations() Deviations { return r.deviations }
 
 // migrate converts a result that has just been decoded. A malformed version counts as the current one.

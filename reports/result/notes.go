@@ -17,27 +17,27 @@ func (r *Result) AddNotes(notes ...Note) {
 }
 
 // Messages has the references to settings in the texts of a result, which the web UI needs to name those settings as its
-// page does. It is part of the simulator's implementation.
+// page does.
 type Messages struct {
 	Why           message.Message
 	IsolationNote message.Message
 }
 
 // Messages returns Why and Isolation.Note with their references. JSON has only the text, so a result that was read has
-// none. It is part of the simulator's implementation.
+// none.
 func (r *Result) Messages() Messages {
 	return Messages{message.Restore(r.Why, r.messages.Why), message.Restore(r.Isolation.Note, r.messages.IsolationNote)}
 }
 
-// SetWhy sets Why, and keeps its references. It is part of the simulator's implementation.
+// SetWhy sets Why, and keeps its references.
 func (r *Result) SetWhy(m message.Message) { r.Why, r.messages.Why = m.String(), m }
 
-// SetIsolationNote is like SetWhy for Isolation.Note. It is part of the simulator's implementation.
+// SetIsolationNote is like SetWhy for Isolation.Note.
 func (r *Result) SetIsolationNote(m message.Message) {
 	r.Isolation.Note, r.messages.IsolationNote = m.String(), m
 }
 
-// NoteOf returns the first note that has one of the kinds. It is part of the simulator's implementation.
+// NoteOf returns the first note that has one of the kinds.
 func (r *Result) NoteOf(kinds ...note.Kind) (n Note, found bool) {
 	if at := slices.IndexFunc(r.NoteDetails, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
 		return r.NoteDetails[at], true

@@ -13,7 +13,7 @@ var ofRecovery = map[Recovery]outcome.Outcome{
 	Collapsed: outcome.Collapse, Overloaded: outcome.OverCapacity, Draining: outcome.NoRecovery, StillDegraded: outcome.NoRecovery,
 }
 
-// Outcome returns the verdict on the run's health. It is part of the simulator's implementation.
+// Outcome returns the verdict on the run's health.
 func (r *Result) Outcome() outcome.Outcome {
 	o, all := r.steadiness()|ofRecovery[r.RecoveryVerdict()]|r.backlogSymptom(), r.whole()
 	if r.Verdict.Failed() {
@@ -113,8 +113,7 @@ func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
 }
 
 // Hides returns the symptom that makes a metric look better than the run is, or 0. The run then meets no upper bound on it.
-// Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up. It is part of the
-// simulator's implementation.
+// Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up.
 func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	k := r.MeasuredClass(m.Class)
 	if tail, isLatency := m.Tail(); isLatency && k != nil {

@@ -67,7 +67,7 @@ const (
 	LoadCondition LoadExclusion = "condition" // the runs do not meet the condition of --subject-to
 )
 
-// AtPeak returns a copy of the result as that of a search for peak load. It is part of the simulator's implementation.
+// AtPeak returns a copy of the result as that of a search for peak load.
 func (r *Result) AtPeak(p Peak) *Result {
 	c := *r
 	c.Peak, c.decoded = &p, nil

@@ -2,14 +2,12 @@ package result
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/outcome"
 	"interleave/internal/analysis/percentile"
-	"interleave/internal/analysis/stats"
 )
 
 // Phase has the metrics of one phase of a run. Its Class describes the requests that arrived in it, whenever they ended,
@@ -45,30 +43,13 @@ type PhaseBacklog struct {
 // ChangesOverTime reports whether the run has several phases. Such a run is not meant to reach a steady state.
 func (r *Result) ChangesOverTime() bool { return len(r.Phases) > 1 }
 
-// MostClients returns the number of clients, or with phases that of the phase that has the most. It is part of the simulator's
-// implementation.
+// MostClients returns the number of clients, or with phases that of the phase that has the most.
 func (r *Result) MostClients() int {
 	most := 0
 	for i := range r.Phases {
 		most = max(most, r.Phases[i].Clients)
 	}
 	return cmp.Or(most, r.Settings().Clients)
-}
-
-// CombinePhaseIntervals replaces the run's confidence intervals, whose batches would take the planned changes for noise. Only
-// the throughput gets a new one, from those of the phases. It is part of the simulator's implementation.
-func (r *Result) CombinePhaseIntervals() {
-	r.Confidence.Withdraw()
-	var squares float64
-	for i := range r.Phases {
-		p := &r.Phases[i]
-		if p.WindowNS > 0 && !p.Throughput.Known() {
-			return
-		}
-		half := float64(p.Throughput.Half * stats.Ratio(p.WindowNS, r.WindowNS))
-		squares += float64(half * half)
-	}
-	r.Confidence.Throughput.Half = math.Sqrt(squares)
 }
 
 // backlogSymptom returns the symptom of a run that ends with the backlog of a phase, or 0.

@@ -16,7 +16,7 @@ type decodedSettings struct {
 }
 
 // Settings returns the run's settings as typed values. It decodes them on first use, and again if the spec or the command
-// has been replaced. It is part of the simulator's implementation.
+// has been replaced.
 func (r *Result) Settings() *settings.Values {
 	stored := settings.Stored{Spec: r.Spec, Command: r.Command, Fixed: r.FixedSettings, Measured: r.Measured != nil, Alignment: r.alignment}
 	if r.Execution != nil {
@@ -34,8 +34,7 @@ func (r *Result) Settings() *settings.Values {
 	return r.decoded.values
 }
 
-// Aligned returns a copy of r whose Settings follow the alignment. Its stored fields are unchanged. It is part of the
-// simulator's implementation.
+// Aligned returns a copy of r whose Settings follow the alignment. Its stored fields are unchanged.
 func (r *Result) Aligned(a settings.Alignment) *Result {
 	aligned := *r
 	aligned.alignment, aligned.decoded = a, nil

@@ -23,8 +23,8 @@ func (r *Result) shutOut(k *Class) uint64 {
 	return clients
 }
 
-// ShutOutShare returns the share of the clients that are shut out with a request of a class. Phases count by their length. It is
-// part of the simulator's implementation.
+// ShutOutShare returns the share of the clients that are shut out with a request of a class. Phases count by their
+// length.
 func (r *Result) ShutOutShare(class string) float64 {
 	k := r.MeasuredClass(class)
 	if k == nil || r.LacksHistograms() {

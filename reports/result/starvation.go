@@ -64,10 +64,6 @@ func (r *Result) StarvationRule() string {
 	return r.Starvation.Rule
 }
 
-// OverloadHidesStarvation reports whether the run meets no upper bound on its starved share, because its requests are mostly
-// late or it stopped making progress.
-func (r *Result) OverloadHidesStarvation() bool { return r.Hides(StarvedMetric.Metric) != 0 }
-
 // LateRequests returns the number of late requests, and how many of them are unfinished.
 func (k *Class) LateRequests() (all, unfinished uint64) {
 	if k.Starvation == nil {
@@ -102,7 +98,7 @@ func lateCensored(r *Result, k *Class) bool {
 }
 
 // MarkCensored sets Starvation.Censored in each class whose starvation the end of the run may hide, and then also in
-// the groups that mix the classes. It is part of the simulator's implementation.
+// the groups that mix the classes.
 func (r *Result) MarkCensored() {
 	length := r.WarmupNS + r.WindowNS
 	anyHidden := false

@@ -149,7 +149,7 @@ func (cmd *listCommand) selectItem(l listing, name string) error {
 }
 
 // selectMetric selects a metric, and accepts any of its spellings. It also accepts the name of a JSON
-// field, for compatibility with releases that lacked the command "simulate list fields".
+// field, with a note.
 func (cmd *listCommand) selectMetric(name string) error {
 	m, err := result.KnownMetrics().Parse(name)
 	if err == nil {

@@ -29,7 +29,7 @@ type Report struct {
 	// was not used for the fit.
 	Accuracy map[string]Accuracy `json:"accuracy"`
 	Leads    *Leads              `json:"leads,omitempty"`   // the number of pairs of held-out rows with each outcome; since version 0.7
-	Pairs    Pairs               `json:"pairs"`             // a more lenient count of such pairs, which is kept for compatibility
+	Pairs    Pairs               `json:"pairs"`             // a more lenient count of such pairs
 	Rows     []Row               `json:"rows"`              // the measurements and their predictions
 	Specs    []string            `json:"specs,omitempty"`   // the files of the calibrated spec in --out
 	Figures  []string            `json:"figures,omitempty"` // the files of the figures in --out

@@ -27,8 +27,7 @@ const (
 	Threshold  Dialect = iota // absolute values in the metric's range
 	Constraint                // like Threshold, but also percentages of the best value
 	Goal                      // like Threshold, but without the range check, so that existing exercise links work
-	// Until is like Goal, but rejects negative bounds. For compatibility with earlier releases, it reads N% as
-	// N/100 for every metric that is not a time.
+	// Until is like Goal, but rejects negative bounds. It reads N% as N/100 for every metric that is not a time.
 	Until
 )
 

@@ -12,8 +12,8 @@ import (
 	"interleave/internal/base/units"
 )
 
-// summarized are the percentiles that the results of every release have as numbers, without a histogram. For
-// compatibility, they are defined from the first commit on.
+// summarized are the percentiles that the results of every release have as numbers, without a histogram. They are
+// defined from the first commit on.
 var summarized = []float64{50, 90, 99, 99.9}
 
 var (

@@ -1,9 +1,11 @@
 package steady
 
 import (
+	"math"
 	"time"
 
 	"interleave/internal/analysis/outcome"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/result"
@@ -56,7 +58,7 @@ func (f *Finished) Assess(r *result.Result) {
 		r.AddNotes(note.Unsteady.With(note.Args{DetailMessage: note.FallingBehind(f.FallingBehind)}))
 	case r.ChangesOverTime() && !r.Outcome().Has(outcome.NotSteady): // Only a backlog that no phase explains is unplanned.
 		e.Disturbed = true
-		r.CombinePhaseIntervals()
+		combinePhaseIntervals(r)
 	case f.Plan.latencyDrifts(&f.Snapshot) && !e.Backlog.Grows && longerHelps:
 		e.Drifts = true
 		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason(), Changes: a.orAutomatic(nil)}))
@@ -136,4 +138,20 @@ func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 			Subject: r.Classes[rare].Name, Count: n, Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
 		}))
 	}
+}
+
+// combinePhaseIntervals replaces the run's confidence intervals, whose batches would take the planned changes for noise. Only
+// the throughput gets a new one, from those of the phases.
+func combinePhaseIntervals(r *result.Result) {
+	r.Confidence.Withdraw()
+	var squares float64
+	for i := range r.Phases {
+		p := &r.Phases[i]
+		if p.WindowNS > 0 && !p.Throughput.Known() {
+			return
+		}
+		half := float64(p.Throughput.Half * stats.Ratio(p.WindowNS, r.WindowNS))
+		squares += float64(half * half)
+	}
+	r.Confidence.Throughput.Half = math.Sqrt(squares)
 }
