@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -20,6 +21,9 @@ var needOwnRelease = map[string]string{
 	"0.1.0/new.json": "0.2.0 changed the cost model",
 	"0.4.0/systems":  "0.6.0 corrected the reads of cockroach",
 }
+
+// underFormerStoppingRule matches the stored results in which that rule gave some run another length than the current one does.
+var underFormerStoppingRule = regexp.MustCompile(`^0\.5\.0/paper$|^0\.[67]\.0/(nightly|artifact/(no-reads|one-version|peaks|sensitivity|tuning))\b`)
 
 // eachManual runs test for each release, in a new directory with the files that the commands of its README and
 // walkthroughs wrote.
@@ -72,7 +76,11 @@ func TestFilesOfReleasedManuals(t *testing.T) {
 			case kind == nightlyDir:
 				nights, _ := filepath.Glob(path + "/nights/*/results.json")
 				checkStoredResults(t, release, slices.Max(nights))
-				wantOutput(t, "nightly --spec workload.yaml --dir "+path, exitOK, "identical to the baseline")
+				code, verdict := exitOK, "identical to the baseline"
+				if underFormerStoppingRule.MatchString(release + "/" + path) {
+					code, verdict = exitFailed, "the baseline is from an incompatible version"
+				}
+				wantOutput(t, "nightly --spec workload.yaml --dir "+path, code, verdict)
 			default: // figures, CSV files and the inputs of the commands
 				readEverywhere(t, path)
 				if !hasCSV(t, path) && path != "examples" {
@@ -90,6 +98,10 @@ func checkStoredResults(t *testing.T, release, path string) {
 	if reason := needOwnRelease[release+"/"+path]; reason != "" {
 		wantOutput(t, "verify "+path, exitFailed, "NOT VERIFIED "+path+" needs Interleave "+release)
 		t.Logf("%s needs its release: %s", path, reason)
+		return
+	}
+	if underFormerStoppingRule.MatchString(release + "/" + filepath.ToSlash(path)) {
+		wantOutput(t, "verify "+path, exitFailed, "NOT VERIFIED", "needs Interleave "+release, "stopping-rule v1")
 		return
 	}
 	out, errs, code := command(shared, "", "verify", path)
@@ -112,8 +124,9 @@ func hasCSV(t *testing.T, root string) (found bool) {
 	return found
 }
 
+// A stopping rule that no longer exists chose these windows.
 func TestStoredPooledWindows(t *testing.T) {
 	eachRelease(t, "pooled-seeds", func(t *testing.T, dir string) {
-		wantOutput(t, "verify "+dir, exitOK, "3 runs reproduced: identical events")
+		wantOutput(t, "verify "+dir, exitFailed, "NOT VERIFIED", "other results in 3 of 3 runs", "collapse-guard always, stopping-rule v1")
 	})
 }

@@ -45,13 +45,14 @@ var refusals = []string{
 	"measured on real servers",
 	"clients: peak cannot be used with tune",
 	"is unfinished: repeat the simulate measure command",
+	"seed: auto is only for a comparison by simulate run",
 	"mixes measurements with their predictions",
 	"commit cannot be used with protocol foundationdb", // A CSV file lacks the version that ignored this setting.
 	"want measurements, or the output of simulate",     // calibrate takes csv-wide, and says so for the other CSV formats.
 }
 
 var (
-	ofProtocolFile = regexp.MustCompile(`\d/(protocols/|python-out)`)
+	ofProtocolFile = regexp.MustCompile(`\d/(protocols/|python-out|grades/)`)
 	needsCode      = regexp.MustCompile(`only the command line can name code to execute|"protocol" has 1 unknown protocol`)
 )
 
@@ -68,6 +69,9 @@ func TestEveryStoredFileReachesEveryReader(t *testing.T) {
 func readTree(t *testing.T, root string) {
 	hasRun := false // One run file stands for all. The others are read with their directories.
 	err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
+		if path == filepath.Join(root, "published") { // The release did not write its manual and examples.
+			return fs.SkipDir
+		}
 		isRun := strings.HasSuffix(path, store.RunSuffix)
 		if err != nil || isRun && hasRun {
 			return err
