@@ -58,7 +58,7 @@ func fakeResult(r spec.Run, v reports.Verdict) *reports.Result {
 	if err != nil {
 		panic(err)
 	}
-	return &reports.Result{Spec: spec, Command: r.Command(), Digest: "d1", Verdict: v, Classes: []result.Class{{Name: "all"}}}
+	return &reports.Result{Version: sim.Version, Spec: spec, Command: r.Command(), Digest: "d1", Verdict: v, Classes: []result.Class{{Name: "all"}}}
 }
 
 // brief simulates a short version of r, for tests that do not depend on the measurements.

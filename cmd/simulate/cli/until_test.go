@@ -21,7 +21,6 @@ func loaded(n *atomic.Int64) pool.Engine {
 	return func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		n.Add(1)
 		out := fakeResult(r, reports.VerdictOK)
-		out.Version = sim.Version // A stored run without one is read as that of the first release.
 		out.WindowNS, out.Committed, out.Throughput = 1e9, uint64(min(r.Rate, 700)), 100*float64(r.Clients)
 		out.Unfinished = uint64(r.Rate) - out.Committed
 		out.Latency.P99NS = int64(r.Clients) * 1e6
