@@ -332,12 +332,16 @@ func TestStoredHistories(t *testing.T) {
 
 func TestStoredLinks(t *testing.T) {
 	eachRelease(t, "link.txt", func(t *testing.T, path string) {
-		want := []string{"results match the link"}
-		if filepath.Dir(path) == "0.2.0" { // This link gives no lengths, and that release did not extend them.
-			want = []string{"ignoring former rules", "extend=none", `results differ from the link, which is from version "0.2.0"`}
-			wantOutput(t, "run --link "+strings.Replace(oneLine(fileText(t, path)), "#", "#extend=none&", 1), exitOK, "results match the link")
+		release, link := filepath.Dir(path), oneLine(fileText(t, path))
+		if semver.Compare(release, "0.9.0") >= 0 {
+			wantOutput(t, "run --link "+link, exitOK, "results match the link")
+			return
 		}
-		wantOutput(t, "run --link "+oneLine(fileText(t, path)), exitOK, want...)
+		// These links give no lengths, and the current stopping rule ends their runs elsewhere.
+		wantOutput(t, "run --link "+link, exitOK, "ignoring former rules", "stopping-rule=v1", `results differ from the link, which is from version "`+release)
+		if release == "0.2.0" { // That release did not extend its runs.
+			wantOutput(t, "run --link "+strings.Replace(link, "#", "#extend=none&", 1), exitOK, "results match the link")
+		}
 	})
 }
 

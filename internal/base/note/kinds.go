@@ -35,6 +35,7 @@ var (
 	RareClass = define("rare-class", Remark, func(a fields) message.Message {
 		return message.Sprintf("the measurement window is too short for class %s (requests: %d)%v", a.Subject, a.Count, use(a))
 	})
+	// LatencyDrifts is only in stored results, from the stopping rule of versions up to 0.8.
 	LatencyDrifts   = define("latency-drifts", Remark, fixed("latency drifts over the measurement window, so the arrival rate is near or above capacity"))
 	PrecisionMissed = define("precision-missed", Remark, func(a fields) message.Message {
 		return message.Sprintf("the 95%% confidence interval of throughput did not narrow to ±%s%%%v",
