@@ -52,7 +52,7 @@ func TestTestbedConfigurations(t *testing.T) {
 		{deneva, "machines=8", "machines shards clients", "8 8 160", "a transaction accesses 6 shards"}, // 8 (1 - (7/8)^10) = 5.9
 		{deneva, "ops=2 shards=16", "shards clients", "16 80", "a transaction accesses 2 shards"},
 		{deneva, "machines=2,8", "machines shards clients", "2 2 40\n8 8 160", "nodes=2 => clients=40 shards=2"},
-		{deneva, "machines=2,8 version=0.7", "machines shards clients", "2 8 160\n8 8 160", "follows the largest value of --nodes"},
+		{deneva, "machines=2,8 version=0.7", "machines shards clients", "2 2 40\n8 8 160", "converted for each row"},
 		{batched, "protocol=ARIA,SILO", "protocol clients cpus retry", "aria 32 8 immediate\nsilo 8 0 fixed", "1 of its settings"},
 		{batched, "protocol=ARIA,SILO clients=4,16", "protocol cpus requests", "aria 1 100\nsilo 0 400\naria 4 400\nsilo 0 1600", ""},
 		{dbx1000 + "#define TS_TWR true\n", "protocol=to", "protocol", "to", "for its effect, choose to-thomas"},
