@@ -38,7 +38,7 @@ func TestContributingListsScriptsAndTools(t *testing.T) {
 }
 
 func TestInstructionsForMaintainersNameExistingFiles(t *testing.T) {
-	file := regexp.MustCompile("[` ]((?:cmd|docs|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w./-]*\\w)")
+	file := regexp.MustCompile("[` ]((?:cmd|course|docs|experiments|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w./-]*\\w)")
 	for _, page := range []string{"CONTRIBUTING.md", "ARCHITECTURE.md", "internal/base/settingtable/settingtable.go", "reports/result/metrics.go"} {
 		matches := file.FindAllStringSubmatch(readPage(t, page), -1)
 		if matches == nil {

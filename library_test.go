@@ -7,9 +7,9 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"interleave/internal/kernel/vtime"
 	"interleave/sim"
 	"interleave/sim/spec"
-	"interleave/sim/vtime"
 	"interleave/txnproto"
 )
 

@@ -6,6 +6,7 @@ package interleave
 import "embed"
 
 //go:embed docs/README.md docs/*/*.* ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md CITATION.cff go.mod go.sum
+//go:embed cmd/internal/live/*[^_]????.go cmd/internal/live/*[^t].go
 //go:embed cmd/internal/timelines/*[^_]????.go cmd/internal/timelines/*[^t].go
 //go:embed cmd/internal/webapi/*[^_]????.go cmd/internal/webapi/*[^t].go
 //go:embed cmd/internal/webcluster/*[^_]????.go cmd/internal/webcluster/*[^t].go cmd/internal/webcluster/edit.go
@@ -18,31 +19,26 @@ import "embed"
 //go:embed cmd/internal/webschedule/*[^_]????.go cmd/internal/webschedule/*[^t].go
 //go:embed cmd/internal/webtext/*[^_]????.go cmd/internal/webtext/*[^t].go
 //go:embed cmd/internal/webwatch/*[^_]????.go cmd/internal/webwatch/*[^t].go
-//go:embed cmd/live/*[^_]????.go cmd/live/*[^t].go
 //go:embed cmd/webworker/*[^t].go
 //go:embed cmd/webworker/editor/*[^t].go
-//go:embed internal/analysis/backlog/*[^_]????.go internal/analysis/backlog/*[^t].go
-//go:embed internal/analysis/calreport/*[^_]????.go internal/analysis/calreport/*[^t].go
-//go:embed internal/analysis/caveat/*[^_]????.go internal/analysis/caveat/*[^t].go
-//go:embed internal/analysis/checklist/*[^_]????.go
-//go:embed internal/analysis/collect/*[^_]????.go internal/analysis/collect/*[^t].go
-//go:embed internal/analysis/diagnosis/*[^_]????.go internal/analysis/diagnosis/*[^t].go
-//go:embed internal/analysis/dimension/*[^_]????.go internal/analysis/dimension/*[^t].go
-//go:embed internal/analysis/gate/*[^_]????.go internal/analysis/gate/*[^t].go
-//go:embed internal/analysis/metric/*[^_]????.go internal/analysis/metric/*[^t].go internal/analysis/metric/set.go
-//go:embed internal/analysis/outcome/*[^_]????.go internal/analysis/outcome/*[^t].go
-//go:embed internal/analysis/peakload/*[^_]????.go internal/analysis/peakload/*[^t].go
-//go:embed internal/analysis/percentile/*[^_]????.go internal/analysis/percentile/*[^t].go
-//go:embed internal/analysis/rank/*[^_]????.go internal/analysis/rank/*[^t].go
-//go:embed internal/analysis/regress/*[^_]????.go internal/analysis/regress/*[^t].go
-//go:embed internal/analysis/replay/*[^_]????.go internal/analysis/replay/*[^t].go
-//go:embed internal/analysis/runset/*[^_]????.go internal/analysis/runset/*[^t].go internal/analysis/runset/lost.go
-//go:embed internal/analysis/sensreport/*[^_]????.go internal/analysis/sensreport/*[^t].go
-//go:embed internal/analysis/settings/*[^_]????.go internal/analysis/settings/*[^t].go
-//go:embed internal/analysis/stats/*[^_]????.go internal/analysis/stats/*[^t].go
-//go:embed internal/analysis/steady/*[^_]????.go internal/analysis/steady/*[^t].go
-//go:embed internal/analysis/tally/*[^_]????.go internal/analysis/tally/*[^t].go
-//go:embed internal/analysis/tunereport/*[^_]????.go internal/analysis/tunereport/*[^t].go
+//go:embed course/*[^_]????.go course/*[^t].go
+//go:embed course/assignment/*.yaml course/assignment/*[^_]????.go course/assignment/*[^t].go
+//go:embed course/conflict/*[^_]????.go course/conflict/*[^t].go
+//go:embed course/exercise/*[^_]????.go course/exercise/*[^t].go course/exercise/host.go course/exercise/text.go
+//go:embed course/labs/*/*.sql course/labs/*/lab.yaml course/labs/*[^_]????.go course/labs/*[^t].go course/labs/text.go
+//go:embed course/labs/labreport/*[^_]????.go
+//go:embed course/render/*[^_]????.go course/render/*[^t].go
+//go:embed course/repcrec/*[^_]????.go course/repcrec/*[^t].go
+//go:embed course/sessions/*[^_]????.go course/sessions/*[^t].go course/sessions/text.go
+//go:embed experiments/autoseed/*[^_]????.go experiments/autoseed/*[^t].go
+//go:embed experiments/eventrun/*[^_]????.go experiments/eventrun/*[^t].go
+//go:embed experiments/htmlreport/*[^_]????.go
+//go:embed experiments/internal/racing/*[^_]????.go experiments/internal/racing/*[^t].go
+//go:embed experiments/outfiles/*[^_]????.go experiments/outfiles/*[^t].go
+//go:embed experiments/prototest/*[^_]????.go experiments/prototest/*[^t].go
+//go:embed experiments/search/*[^_]????.go experiments/search/*[^t].go experiments/search/part.go
+//go:embed experiments/sensitivity/*[^_]????.go experiments/sensitivity/*[^t].go experiments/sensitivity/part.go
+//go:embed experiments/tune/*[^_]????.go experiments/tune/*[^t].go
 //go:embed internal/base/atomicfile/*[^_]????.go internal/base/atomicfile/*[^t].go
 //go:embed internal/base/console/*[^_]????.go internal/base/console/*[^t].go
 //go:embed internal/base/cpushare/*[^_]????.go internal/base/cpushare/*[^t].go
@@ -63,7 +59,6 @@ import "embed"
 //go:embed internal/base/parts/*[^_]????.go internal/base/parts/*[^t].go
 //go:embed internal/base/process/*[^_]????.go internal/base/process/*[^t].go
 //go:embed internal/base/protofile/*[^_]????.go internal/base/protofile/*[^t].go
-//go:embed internal/base/quantity/*[^_]????.go internal/base/quantity/*[^t].go internal/base/quantity/list.go
 //go:embed internal/base/registry/*[^_]????.go internal/base/registry/*[^t].go
 //go:embed internal/base/reportjson/*[^_]????.go internal/base/reportjson/*[^t].go
 //go:embed internal/base/rtttable/*[^_]????.go internal/base/rtttable/*[^t].go internal/base/rtttable/list.go internal/base/rtttable/unit.go
@@ -76,172 +71,177 @@ import "embed"
 //go:embed internal/base/userbug/*[^_]????.go internal/base/userbug/*[^t].go
 //go:embed internal/base/vary/*[^t].go
 //go:embed internal/base/zones/*[^_]????.go internal/base/zones/*[^t].go internal/base/zones/list.go
-//go:embed internal/check/audit/*[^_]????.go internal/check/audit/*[^t].go
-//go:embed internal/check/property/*[^_]????.go internal/check/property/*[^t].go
-//go:embed internal/course/*[^_]????.go internal/course/*[^t].go
-//go:embed internal/course/assignment/*.yaml internal/course/assignment/*[^_]????.go internal/course/assignment/*[^t].go
-//go:embed internal/course/conflict/*[^_]????.go internal/course/conflict/*[^t].go
-//go:embed internal/course/labs/*/*.sql internal/course/labs/*/lab.yaml internal/course/labs/*[^_]????.go internal/course/labs/*[^t].go internal/course/labs/text.go
-//go:embed internal/course/labs/labreport/*[^_]????.go
-//go:embed internal/course/render/*[^_]????.go internal/course/render/*[^t].go
-//go:embed internal/course/render/tracefmt/*[^_]????.go internal/course/render/tracefmt/*[^t].go
-//go:embed internal/course/run/exercise/*[^_]????.go internal/course/run/exercise/*[^t].go internal/course/run/exercise/host.go internal/course/run/exercise/text.go
-//go:embed internal/course/run/repcrec/*[^_]????.go internal/course/run/repcrec/*[^t].go
-//go:embed internal/course/run/sessions/*[^_]????.go internal/course/run/sessions/*[^t].go internal/course/run/sessions/text.go
-//go:embed internal/course/run/stepwise/*[^_]????.go internal/course/run/stepwise/*[^t].go internal/course/run/stepwise/text.go
-//go:embed internal/course/run/textbook/*[^_]????.go internal/course/run/textbook/*[^t].go internal/course/run/textbook/text.go
-//go:embed internal/course/schedule/*[^_]????.go internal/course/schedule/*[^t].go internal/course/schedule/dot.go internal/course/schedule/text.go
-//go:embed internal/course/schedule/notation/*[^_]????.go internal/course/schedule/notation/*[^t].go
-//go:embed internal/course/trace/*[^_]????.go internal/course/trace/*[^t].go
-//go:embed internal/engine/calltrace/*[^_]????.go internal/engine/calltrace/*[^t].go
-//go:embed internal/engine/causality/*[^_]????.go internal/engine/causality/*[^t].go
-//go:embed internal/engine/clienthook/*[^_]????.go internal/engine/clienthook/*[^t].go
-//go:embed internal/engine/codec/*[^_]????.go internal/engine/codec/*[^t].go
-//go:embed internal/engine/commitpath/*[^_]????.go internal/engine/commitpath/*[^t].go
-//go:embed internal/engine/commitwire/*[^_]????.go internal/engine/commitwire/*[^t].go
-//go:embed internal/engine/dedicated/*[^_]????.go internal/engine/dedicated/*[^t].go
-//go:embed internal/engine/execmode/*[^_]????.go internal/engine/execmode/*[^t].go
-//go:embed internal/engine/fault/*[^_]????.go internal/engine/fault/*[^t].go
-//go:embed internal/engine/lockstate/*[^_]????.go internal/engine/lockstate/*[^t].go
-//go:embed internal/engine/phases/*[^_]????.go internal/engine/phases/*[^t].go
-//go:embed internal/engine/policies/*[^_]????.go internal/engine/policies/*[^t].go internal/engine/policies/set.go
-//go:embed internal/engine/runevent/*[^_]????.go internal/engine/runevent/*[^t].go internal/engine/runevent/fact.go internal/engine/runevent/raft.go
-//go:embed internal/engine/servicenode/*[^_]????.go internal/engine/servicenode/*[^t].go
-//go:embed internal/engine/storage/*[^_]????.go internal/engine/storage/*[^t].go
-//go:embed internal/engine/topology/*[^_]????.go internal/engine/topology/*[^t].go
-//go:embed internal/engine/wrapping/*[^_]????.go internal/engine/wrapping/*[^t].go
-//go:embed internal/experiment/autoseed/*[^_]????.go internal/experiment/autoseed/*[^t].go
-//go:embed internal/experiment/eventrun/*[^_]????.go internal/experiment/eventrun/*[^t].go
-//go:embed internal/experiment/external/*[^_]????.go internal/experiment/external/*[^t].go internal/experiment/external/lib/*.cpp internal/experiment/external/lib/*.hpp internal/experiment/external/lib/*.java internal/experiment/external/lib/*.py
-//go:embed internal/experiment/footprint/*[^_]????.go
-//go:embed internal/experiment/fuzzer/*[^_]????.go internal/experiment/fuzzer/*[^t].go
-//go:embed internal/experiment/htmlreport/*[^_]????.go
-//go:embed internal/experiment/loadsearch/*[^_]????.go internal/experiment/loadsearch/*[^t].go
-//go:embed internal/experiment/outfiles/*[^_]????.go internal/experiment/outfiles/*[^t].go
-//go:embed internal/experiment/pool/*[^_]????.go internal/experiment/pool/*[^t].go
-//go:embed internal/experiment/prototest/*[^_]????.go internal/experiment/prototest/*[^t].go
-//go:embed internal/experiment/racing/*[^_]????.go internal/experiment/racing/*[^t].go
-//go:embed internal/experiment/search/*[^_]????.go internal/experiment/search/*[^t].go internal/experiment/search/part.go
-//go:embed internal/experiment/seeds/*[^_]????.go internal/experiment/seeds/*[^t].go
-//go:embed internal/experiment/sensitivity/*[^_]????.go internal/experiment/sensitivity/*[^t].go internal/experiment/sensitivity/part.go
-//go:embed internal/experiment/store/*[^_]????.go internal/experiment/store/*[^t].go
-//go:embed internal/experiment/testbed/*[^_]????.go internal/experiment/testbed/*[^t].go
-//go:embed internal/experiment/tune/*[^_]????.go internal/experiment/tune/*[^t].go
-//go:embed internal/render/answer/*[^_]????.go internal/render/answer/*[^t].go internal/render/answer/part.go
-//go:embed internal/render/caltext/*[^_]????.go
-//go:embed internal/render/caption/*[^_]????.go internal/render/caption/*[^t].go
-//go:embed internal/render/caveattext/*[^_]????.go internal/render/caveattext/*[^t].go
-//go:embed internal/render/changes/*[^_]????.go internal/render/changes/*[^t].go internal/render/changes/text.go
-//go:embed internal/render/chartkind/*[^_]????.go internal/render/chartkind/*[^t].go
-//go:embed internal/render/details/*[^_]????.go internal/render/details/*[^t].go
-//go:embed internal/render/diagram/*[^_]????.go internal/render/diagram/*[^t].go internal/render/diagram/font.go
-//go:embed internal/render/export/*[^_]????.go internal/render/export/*[^t].go
-//go:embed internal/render/findings/*[^_]????.go internal/render/findings/*[^t].go
-//go:embed internal/render/frame/*[^_]????.go internal/render/frame/*[^t].go internal/render/frame/frame.css internal/render/frame/frame.html internal/render/frame/frame.js
-//go:embed internal/render/label/*[^_]????.go internal/render/label/*[^t].go
-//go:embed internal/render/namedrows/*[^_]????.go internal/render/namedrows/*[^t].go
-//go:embed internal/render/overview/*[^_]????.go internal/render/overview/*[^t].go
-//go:embed internal/render/plot/*[^_]????.go internal/render/plot/*[^t].go
-//go:embed internal/render/prose/*[^_]????.go internal/render/prose/*[^t].go
-//go:embed internal/render/ranktext/*[^_]????.go internal/render/ranktext/*[^t].go
-//go:embed internal/render/runtext/*[^_]????.go internal/render/runtext/*[^t].go
-//go:embed internal/render/safecsv/*[^_]????.go internal/render/safecsv/*[^t].go
-//go:embed internal/render/schedulesvg/*[^_]????.go internal/render/schedulesvg/*[^t].go
-//go:embed internal/render/senstext/*[^_]????.go internal/render/senstext/*[^t].go
-//go:embed internal/render/sequence/*[^_]????.go internal/render/sequence/*[^t].go internal/render/sequence/text.go
-//go:embed internal/render/seriesstyle/*[^_]????.go internal/render/seriesstyle/*[^t].go
-//go:embed internal/render/suggest/*[^_]????.go internal/render/suggest/*[^t].go
-//go:embed internal/render/summary/*[^_]????.go internal/render/summary/*[^t].go
-//go:embed internal/render/svgtext/*[^_]????.go
-//go:embed internal/render/tunetext/*[^_]????.go internal/render/tunetext/*[^t].go
-//go:embed internal/sql/ast/*[^_]????.go internal/sql/ast/*[^t].go
-//go:embed internal/sql/catalog/*[^_]????.go internal/sql/catalog/*[^t].go
-//go:embed internal/sql/ddl/*[^_]????.go internal/sql/ddl/*[^t].go
-//go:embed internal/sql/diag/*[^_]????.go internal/sql/diag/*[^t].go
-//go:embed internal/sql/exec/*[^_]????.go internal/sql/exec/*[^t].go
-//go:embed internal/sql/expr/*[^_]????.go internal/sql/expr/*[^t].go
-//go:embed internal/sql/frontend/*[^_]????.go internal/sql/frontend/*[^t].go internal/sql/frontend/set.go
-//go:embed internal/sql/indexop/*[^_]????.go internal/sql/indexop/*[^t].go
-//go:embed internal/sql/innodb/*[^_]????.go internal/sql/innodb/*[^t].go
-//go:embed internal/sql/innodbserver/*[^_]????.go internal/sql/innodbserver/*[^t].go
-//go:embed internal/sql/plan/*[^_]????.go internal/sql/plan/*[^t].go
-//go:embed internal/sql/postgres/*[^_]????.go internal/sql/postgres/*[^t].go
-//go:embed internal/sql/rowstore/*[^_]????.go internal/sql/rowstore/*[^t].go
-//go:embed internal/sql/sqlgrammar/*[^_]????.go internal/sql/sqlgrammar/*[^t].go
-//go:embed internal/sql/sqlite/*[^_]????.go internal/sql/sqlite/*[^t].go
-//go:embed internal/sql/sqlpack/*[^_]????.go internal/sql/sqlpack/*[^t].go
-//go:embed internal/sql/sqlshape/*[^_]????.go internal/sql/sqlshape/*[^t].go internal/sql/sqlshape/text.go
-//go:embed internal/sql/sqltext/*[^_]????.go internal/sql/sqltext/*[^t].go
-//go:embed internal/sql/value/*[^_]????.go internal/sql/value/*[^t].go
+//go:embed internal/kernel/clock/*[^_]????.go internal/kernel/clock/*[^t].go
+//go:embed internal/kernel/event/*[^_]????.go internal/kernel/event/*[^t].go
+//go:embed internal/kernel/fault/*[^_]????.go internal/kernel/fault/*[^t].go
+//go:embed internal/kernel/netsim/*[^_]????.go internal/kernel/netsim/*[^t].go
+//go:embed internal/kernel/rng/*[^_]????.go internal/kernel/rng/*[^t].go internal/kernel/rng/dist.go
+//go:embed internal/kernel/station/*[^_]????.go internal/kernel/station/*[^t].go
+//go:embed internal/kernel/vtime/*[^_]????.go internal/kernel/vtime/*[^t].go
 //go:embed nodes/*[^_]????.go nodes/*[^t].go nodes/cost.go
+//go:embed nodes/causality/*[^_]????.go nodes/causality/*[^t].go
 //go:embed nodes/internal/election/*[^_]????.go nodes/internal/election/*[^t].go
 //go:embed nodes/internal/hardware/*[^_]????.go nodes/internal/hardware/*[^t].go
 //go:embed nodes/internal/host/*[^_]????.go nodes/internal/host/*[^t].go nodes/internal/host/host.go
 //go:embed nodes/internal/programs/*[^_]????.go nodes/internal/programs/*[^t].go
 //go:embed nodes/internal/shardlog/*[^_]????.go nodes/internal/shardlog/*[^t].go
 //go:embed nodes/replication/*[^_]????.go nodes/replication/*[^t].go nodes/replication/raft.go
+//go:embed nodes/runevent/*[^_]????.go nodes/runevent/*[^t].go nodes/runevent/fact.go nodes/runevent/raft.go
+//go:embed nodes/servicenode/*[^_]????.go nodes/servicenode/*[^t].go
+//go:embed nodes/storage/*[^_]????.go nodes/storage/*[^t].go
+//go:embed nodes/storage/codec/*[^_]????.go nodes/storage/codec/*[^t].go
 //go:embed reports/*[^_]????.go reports/*[^t].go reports/text.go
-//go:embed reports/charts/*[^_]????.go reports/charts/*[^t].go
-//go:embed reports/draw/*[^_]????.go reports/draw/*[^t].go reports/draw/text.go
-//go:embed reports/figures/*[^_]????.go reports/figures/*[^t].go reports/figures/font.go
-//go:embed reports/page/*[^_]????.go reports/page/*[^t].go reports/page/data.html
+//go:embed reports/analysis/backlog/*[^_]????.go reports/analysis/backlog/*[^t].go
+//go:embed reports/analysis/calreport/*[^_]????.go reports/analysis/calreport/*[^t].go
+//go:embed reports/analysis/caveat/*[^_]????.go reports/analysis/caveat/*[^t].go
+//go:embed reports/analysis/checklist/*[^_]????.go
+//go:embed reports/analysis/collect/*[^_]????.go reports/analysis/collect/*[^t].go
+//go:embed reports/analysis/dimension/*[^_]????.go reports/analysis/dimension/*[^t].go
+//go:embed reports/analysis/gate/*[^_]????.go reports/analysis/gate/*[^t].go
+//go:embed reports/analysis/metric/*[^_]????.go reports/analysis/metric/*[^t].go reports/analysis/metric/set.go
+//go:embed reports/analysis/outcome/*[^_]????.go reports/analysis/outcome/*[^t].go
+//go:embed reports/analysis/peakload/*[^_]????.go reports/analysis/peakload/*[^t].go
+//go:embed reports/analysis/percentile/*[^_]????.go reports/analysis/percentile/*[^t].go
+//go:embed reports/analysis/rank/*[^_]????.go reports/analysis/rank/*[^t].go
+//go:embed reports/analysis/regress/*[^_]????.go reports/analysis/regress/*[^t].go
+//go:embed reports/analysis/replay/*[^_]????.go reports/analysis/replay/*[^t].go
+//go:embed reports/analysis/runset/*[^_]????.go reports/analysis/runset/*[^t].go reports/analysis/runset/lost.go
+//go:embed reports/analysis/sensreport/*[^_]????.go reports/analysis/sensreport/*[^t].go
+//go:embed reports/analysis/settings/*[^_]????.go reports/analysis/settings/*[^t].go
+//go:embed reports/analysis/stats/*[^_]????.go reports/analysis/stats/*[^t].go
+//go:embed reports/analysis/steady/*[^_]????.go reports/analysis/steady/*[^t].go
+//go:embed reports/analysis/tally/*[^_]????.go reports/analysis/tally/*[^t].go
+//go:embed reports/analysis/tunereport/*[^_]????.go reports/analysis/tunereport/*[^t].go
+//go:embed reports/internal/details/*[^_]????.go reports/internal/details/*[^t].go
+//go:embed reports/internal/diagram/*[^_]????.go reports/internal/diagram/*[^t].go reports/internal/diagram/font.go
+//go:embed reports/render/answer/*[^_]????.go reports/render/answer/*[^t].go reports/render/answer/part.go
+//go:embed reports/render/caltext/*[^_]????.go
+//go:embed reports/render/caption/*[^_]????.go reports/render/caption/*[^t].go
+//go:embed reports/render/caveattext/*[^_]????.go reports/render/caveattext/*[^t].go
+//go:embed reports/render/changes/*[^_]????.go reports/render/changes/*[^t].go reports/render/changes/text.go
+//go:embed reports/render/chartkind/*[^_]????.go reports/render/chartkind/*[^t].go
+//go:embed reports/render/charts/*[^_]????.go reports/render/charts/*[^t].go
+//go:embed reports/render/draw/*[^_]????.go reports/render/draw/*[^t].go reports/render/draw/text.go
+//go:embed reports/render/export/*[^_]????.go reports/render/export/*[^t].go
+//go:embed reports/render/figures/*[^_]????.go reports/render/figures/*[^t].go reports/render/figures/font.go
+//go:embed reports/render/findings/*[^_]????.go reports/render/findings/*[^t].go
+//go:embed reports/render/frame/*[^_]????.go reports/render/frame/*[^t].go reports/render/frame/frame.css reports/render/frame/frame.html reports/render/frame/frame.js
+//go:embed reports/render/label/*[^_]????.go reports/render/label/*[^t].go
+//go:embed reports/render/namedrows/*[^_]????.go reports/render/namedrows/*[^t].go
+//go:embed reports/render/overview/*[^_]????.go reports/render/overview/*[^t].go
+//go:embed reports/render/page/*[^_]????.go reports/render/page/*[^t].go reports/render/page/data.html
+//go:embed reports/render/plot/*[^_]????.go reports/render/plot/*[^t].go
+//go:embed reports/render/prose/*[^_]????.go reports/render/prose/*[^t].go
+//go:embed reports/render/ranktext/*[^_]????.go reports/render/ranktext/*[^t].go
+//go:embed reports/render/runtext/*[^_]????.go reports/render/runtext/*[^t].go
+//go:embed reports/render/safecsv/*[^_]????.go reports/render/safecsv/*[^t].go
+//go:embed reports/render/schedulesvg/*[^_]????.go reports/render/schedulesvg/*[^t].go
+//go:embed reports/render/senstext/*[^_]????.go reports/render/senstext/*[^t].go
+//go:embed reports/render/sequence/*[^_]????.go reports/render/sequence/*[^t].go reports/render/sequence/text.go
+//go:embed reports/render/seriesstyle/*[^_]????.go reports/render/seriesstyle/*[^t].go
+//go:embed reports/render/suggest/*[^_]????.go reports/render/suggest/*[^t].go
+//go:embed reports/render/summary/*[^_]????.go reports/render/summary/*[^t].go
+//go:embed reports/render/svgtext/*[^_]????.go
+//go:embed reports/render/tunetext/*[^_]????.go reports/render/tunetext/*[^t].go
 //go:embed reports/result/*[^_]????.go reports/result/*[^t].go
 //go:embed reports/timeline/*[^_]????.go reports/timeline/*[^t].go
 //go:embed sim/*[^_]????.go sim/*[^t].go
-//go:embed sim/clock/*[^_]????.go sim/clock/*[^t].go
-//go:embed sim/event/*[^_]????.go sim/event/*[^t].go
-//go:embed sim/netsim/*[^_]????.go sim/netsim/*[^t].go
-//go:embed sim/recording/*[^_]????.go sim/recording/*[^t].go
-//go:embed sim/rng/*[^_]????.go sim/rng/*[^t].go sim/rng/dist.go
+//go:embed sim/fuzz/fuzzer/*[^_]????.go sim/fuzz/fuzzer/*[^t].go
+//go:embed sim/internal/dedicated/*[^_]????.go sim/internal/dedicated/*[^t].go
+//go:embed sim/internal/diagnosis/*[^_]????.go sim/internal/diagnosis/*[^t].go
+//go:embed sim/internal/footprint/*[^_]????.go
+//go:embed sim/pool/*[^_]????.go sim/pool/*[^t].go
+//go:embed sim/pool/loadsearch/*[^_]????.go sim/pool/loadsearch/*[^t].go
+//go:embed sim/pool/seeds/*[^_]????.go sim/pool/seeds/*[^t].go
+//go:embed sim/pool/store/*[^_]????.go sim/pool/store/*[^t].go
 //go:embed sim/spec/*[^_]????.go sim/spec/*[^t].go sim/spec/experiments/*.yaml
-//go:embed sim/station/*[^_]????.go sim/station/*[^t].go
-//go:embed sim/vtime/*[^_]????.go sim/vtime/*[^t].go
+//go:embed sim/spec/quantity/*[^_]????.go sim/spec/quantity/*[^t].go sim/spec/quantity/list.go
+//go:embed sim/spec/testbed/*[^_]????.go sim/spec/testbed/*[^t].go
+//go:embed sim/stepwise/*[^_]????.go sim/stepwise/*[^t].go sim/stepwise/text.go
+//go:embed sim/stepwise/textbook/*[^_]????.go sim/stepwise/textbook/*[^t].go sim/stepwise/textbook/text.go
+//go:embed sim/stepwise/trace/*[^_]????.go sim/stepwise/trace/*[^t].go
+//go:embed sim/stepwise/tracefmt/*[^_]????.go sim/stepwise/tracefmt/*[^t].go
 //go:embed txnproto/*[^_]????.go txnproto/*[^t].go txnproto/host.go
-//go:embed txnproto/aria/*[^_]????.go txnproto/aria/*[^t].go
-//go:embed txnproto/bamboo/*[^_]????.go txnproto/bamboo/*[^t].go
-//go:embed txnproto/client/*[^_]????.go txnproto/client/*[^t].go
+//go:embed txnproto/audit/*[^_]????.go txnproto/audit/*[^t].go
 //go:embed txnproto/commit/*[^_]????.go txnproto/commit/*[^t].go
 //go:embed txnproto/commit/calvin/*[^_]????.go txnproto/commit/calvin/*[^t].go
 //go:embed txnproto/commit/coordinatorlog/*[^_]????.go txnproto/commit/coordinatorlog/*[^t].go
 //go:embed txnproto/commit/parallel/*[^_]????.go txnproto/commit/parallel/*[^t].go
 //go:embed txnproto/commit/twophase/*[^_]????.go txnproto/commit/twophase/*[^t].go
 //go:embed txnproto/conformance/*[^_]????.go txnproto/conformance/*[^t].go
-//go:embed txnproto/deterministic/*[^_]????.go txnproto/deterministic/*[^t].go
-//go:embed txnproto/deterministic/detock/*[^_]????.go txnproto/deterministic/detock/*[^t].go
-//go:embed txnproto/deterministic/internal/locktable/*[^_]????.go txnproto/deterministic/internal/locktable/*[^t].go
-//go:embed txnproto/deterministic/internal/stages/*[^_]????.go txnproto/deterministic/internal/stages/*[^t].go
+//go:embed txnproto/conformance/property/*[^_]????.go txnproto/conformance/property/*[^t].go
 //go:embed txnproto/deterministic/replica/*[^_]????.go txnproto/deterministic/replica/*[^t].go
-//go:embed txnproto/deterministic/slog/*[^t].go
+//go:embed txnproto/engine/calltrace/*[^_]????.go txnproto/engine/calltrace/*[^t].go
+//go:embed txnproto/engine/client/*[^_]????.go txnproto/engine/client/*[^t].go
+//go:embed txnproto/engine/clienthook/*[^_]????.go txnproto/engine/clienthook/*[^t].go
+//go:embed txnproto/engine/commitpath/*[^_]????.go txnproto/engine/commitpath/*[^t].go
+//go:embed txnproto/engine/commitwire/*[^_]????.go txnproto/engine/commitwire/*[^t].go
+//go:embed txnproto/engine/execmode/*[^_]????.go txnproto/engine/execmode/*[^t].go
+//go:embed txnproto/engine/lockstate/*[^_]????.go txnproto/engine/lockstate/*[^t].go
+//go:embed txnproto/engine/policies/*[^_]????.go txnproto/engine/policies/*[^t].go txnproto/engine/policies/set.go
+//go:embed txnproto/engine/recording/*[^_]????.go txnproto/engine/recording/*[^t].go
+//go:embed txnproto/engine/topology/*[^_]????.go txnproto/engine/topology/*[^t].go
+//go:embed txnproto/engine/wire/*[^_]????.go txnproto/engine/wire/*[^t].go
+//go:embed txnproto/engine/wrapping/*[^_]????.go txnproto/engine/wrapping/*[^t].go
+//go:embed txnproto/external/*[^_]????.go txnproto/external/*[^t].go txnproto/external/lib/*.cpp txnproto/external/lib/*.hpp txnproto/external/lib/*.java txnproto/external/lib/*.py
 //go:embed txnproto/history/*[^_]????.go txnproto/history/*[^t].go
+//go:embed txnproto/indexop/*[^_]????.go txnproto/indexop/*[^t].go
+//go:embed txnproto/internal/builtin/aria/*[^_]????.go txnproto/internal/builtin/aria/*[^t].go
+//go:embed txnproto/internal/builtin/bamboo/*[^_]????.go txnproto/internal/builtin/bamboo/*[^t].go
+//go:embed txnproto/internal/builtin/deterministic/*[^_]????.go txnproto/internal/builtin/deterministic/*[^t].go
+//go:embed txnproto/internal/builtin/deterministic/detock/*[^_]????.go txnproto/internal/builtin/deterministic/detock/*[^t].go
+//go:embed txnproto/internal/builtin/deterministic/locktable/*[^_]????.go txnproto/internal/builtin/deterministic/locktable/*[^t].go
+//go:embed txnproto/internal/builtin/deterministic/slog/*[^t].go
+//go:embed txnproto/internal/builtin/deterministic/stages/*[^_]????.go txnproto/internal/builtin/deterministic/stages/*[^t].go
+//go:embed txnproto/internal/builtin/locking/*[^_]????.go txnproto/internal/builtin/locking/*[^t].go
+//go:embed txnproto/internal/builtin/locking/deadlock/*[^_]????.go txnproto/internal/builtin/locking/deadlock/*[^t].go
+//go:embed txnproto/internal/builtin/locking/innodb/*[^_]????.go txnproto/internal/builtin/locking/innodb/*[^t].go
+//go:embed txnproto/internal/builtin/locking/lockmgr/*[^_]????.go txnproto/internal/builtin/locking/lockmgr/*[^t].go
+//go:embed txnproto/internal/builtin/locking/postgres/*[^_]????.go txnproto/internal/builtin/locking/postgres/*[^t].go
+//go:embed txnproto/internal/builtin/maat/*[^_]????.go txnproto/internal/builtin/maat/*[^t].go txnproto/internal/builtin/maat/maat.go
+//go:embed txnproto/internal/builtin/none/*[^t].go
+//go:embed txnproto/internal/builtin/optimistic/*[^_]????.go txnproto/internal/builtin/optimistic/*[^t].go
+//go:embed txnproto/internal/builtin/polaris/*[^_]????.go txnproto/internal/builtin/polaris/*[^t].go
+//go:embed txnproto/internal/builtin/snapshot/*[^_]????.go txnproto/internal/builtin/snapshot/*[^t].go
+//go:embed txnproto/internal/builtin/snapshot/innodb/*[^_]????.go txnproto/internal/builtin/snapshot/innodb/*[^t].go
+//go:embed txnproto/internal/builtin/snapshot/mvcc/*[^_]????.go txnproto/internal/builtin/snapshot/mvcc/*[^t].go
+//go:embed txnproto/internal/builtin/snapshot/postgres/*[^_]????.go txnproto/internal/builtin/snapshot/postgres/*[^t].go
+//go:embed txnproto/internal/builtin/snapshot/ssi/*[^_]????.go txnproto/internal/builtin/snapshot/ssi/*[^t].go
+//go:embed txnproto/internal/builtin/sqlite/*[^_]????.go txnproto/internal/builtin/sqlite/*[^t].go
+//go:embed txnproto/internal/builtin/systems/cockroach/*[^_]????.go txnproto/internal/builtin/systems/cockroach/*[^t].go
+//go:embed txnproto/internal/builtin/systems/etcd/*[^_]????.go txnproto/internal/builtin/systems/etcd/*[^t].go
+//go:embed txnproto/internal/builtin/systems/foundationdb/*[^_]????.go txnproto/internal/builtin/systems/foundationdb/*[^t].go
+//go:embed txnproto/internal/builtin/systems/percolator/*[^_]????.go txnproto/internal/builtin/systems/percolator/*[^t].go
+//go:embed txnproto/internal/builtin/systems/spanner/*[^_]????.go txnproto/internal/builtin/systems/spanner/*[^t].go
+//go:embed txnproto/internal/builtin/timestamp/*[^_]????.go txnproto/internal/builtin/timestamp/*[^t].go
 //go:embed txnproto/internal/mockhost/*[^_]????.go txnproto/internal/mockhost/*[^t].go txnproto/internal/mockhost/host.go
 //go:embed txnproto/keymap/*[^_]????.go txnproto/keymap/*[^t].go
-//go:embed txnproto/locking/*[^_]????.go txnproto/locking/*[^t].go
-//go:embed txnproto/locking/internal/deadlock/*[^_]????.go txnproto/locking/internal/deadlock/*[^t].go
-//go:embed txnproto/locking/internal/innodb/*[^_]????.go txnproto/locking/internal/innodb/*[^t].go
-//go:embed txnproto/locking/internal/lockmgr/*[^_]????.go txnproto/locking/internal/lockmgr/*[^t].go
-//go:embed txnproto/locking/internal/postgres/*[^_]????.go txnproto/locking/internal/postgres/*[^t].go
 //go:embed txnproto/locking/lockmode/*[^_]????.go txnproto/locking/lockmode/*[^t].go
-//go:embed txnproto/maat/*[^_]????.go txnproto/maat/*[^t].go txnproto/maat/maat.go
-//go:embed txnproto/none/*[^t].go
-//go:embed txnproto/optimistic/*[^_]????.go txnproto/optimistic/*[^t].go
-//go:embed txnproto/polaris/*[^_]????.go txnproto/polaris/*[^t].go
 //go:embed txnproto/policy/*[^_]????.go txnproto/policy/*[^t].go
 //go:embed txnproto/protocols/*[^_]????.go txnproto/protocols/*[^t].go
-//go:embed txnproto/snapshot/*[^_]????.go txnproto/snapshot/*[^t].go
-//go:embed txnproto/snapshot/internal/innodb/*[^_]????.go txnproto/snapshot/internal/innodb/*[^t].go
-//go:embed txnproto/snapshot/internal/mvcc/*[^_]????.go txnproto/snapshot/internal/mvcc/*[^t].go
-//go:embed txnproto/snapshot/internal/postgres/*[^_]????.go txnproto/snapshot/internal/postgres/*[^t].go
-//go:embed txnproto/snapshot/internal/ssi/*[^_]????.go txnproto/snapshot/internal/ssi/*[^t].go
-//go:embed txnproto/sqlite/*[^_]????.go txnproto/sqlite/*[^t].go
-//go:embed txnproto/systems/cockroach/*[^_]????.go txnproto/systems/cockroach/*[^t].go
-//go:embed txnproto/systems/etcd/*[^_]????.go txnproto/systems/etcd/*[^t].go
-//go:embed txnproto/systems/foundationdb/*[^_]????.go txnproto/systems/foundationdb/*[^t].go
-//go:embed txnproto/systems/percolator/*[^_]????.go txnproto/systems/percolator/*[^t].go
-//go:embed txnproto/systems/spanner/*[^_]????.go txnproto/systems/spanner/*[^t].go
-//go:embed txnproto/timestamp/*[^_]????.go txnproto/timestamp/*[^t].go
+//go:embed txnproto/schedule/*[^_]????.go txnproto/schedule/*[^t].go txnproto/schedule/dot.go txnproto/schedule/text.go
+//go:embed txnproto/schedule/notation/*[^_]????.go txnproto/schedule/notation/*[^t].go
 //go:embed txnproto/waitlist/*[^_]????.go
-//go:embed txnproto/wire/*[^_]????.go txnproto/wire/*[^t].go
 //go:embed workloads/*[^_]????.go workloads/*[^t].go
 //go:embed workloads/pgbench/*[^_]????.go workloads/pgbench/*[^t].go
+//go:embed workloads/phases/*[^_]????.go workloads/phases/*[^t].go
 //go:embed workloads/sql/*[^_]????.go workloads/sql/*[^t].go
+//go:embed workloads/sql/innodbserver/*[^_]????.go workloads/sql/innodbserver/*[^t].go
+//go:embed workloads/sql/internal/ast/*[^_]????.go workloads/sql/internal/ast/*[^t].go
+//go:embed workloads/sql/internal/catalog/*[^_]????.go workloads/sql/internal/catalog/*[^t].go
+//go:embed workloads/sql/internal/ddl/*[^_]????.go workloads/sql/internal/ddl/*[^t].go
+//go:embed workloads/sql/internal/diag/*[^_]????.go workloads/sql/internal/diag/*[^t].go
+//go:embed workloads/sql/internal/exec/*[^_]????.go workloads/sql/internal/exec/*[^t].go
+//go:embed workloads/sql/internal/expr/*[^_]????.go workloads/sql/internal/expr/*[^t].go
+//go:embed workloads/sql/internal/frontend/*[^_]????.go workloads/sql/internal/frontend/*[^t].go workloads/sql/internal/frontend/set.go
+//go:embed workloads/sql/internal/innodb/*[^_]????.go workloads/sql/internal/innodb/*[^t].go
+//go:embed workloads/sql/internal/plan/*[^_]????.go workloads/sql/internal/plan/*[^t].go
+//go:embed workloads/sql/internal/postgres/*[^_]????.go workloads/sql/internal/postgres/*[^t].go
+//go:embed workloads/sql/internal/rowstore/*[^_]????.go workloads/sql/internal/rowstore/*[^t].go
+//go:embed workloads/sql/internal/sqlgrammar/*[^_]????.go workloads/sql/internal/sqlgrammar/*[^t].go
+//go:embed workloads/sql/internal/sqlite/*[^_]????.go workloads/sql/internal/sqlite/*[^t].go
+//go:embed workloads/sql/internal/value/*[^_]????.go workloads/sql/internal/value/*[^t].go
+//go:embed workloads/sql/sqlpack/*[^_]????.go workloads/sql/sqlpack/*[^t].go
+//go:embed workloads/sql/sqlshape/*[^_]????.go workloads/sql/sqlshape/*[^t].go workloads/sql/sqlshape/text.go
+//go:embed workloads/sql/sqltext/*[^_]????.go workloads/sql/sqltext/*[^t].go
 var source embed.FS

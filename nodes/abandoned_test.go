@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // TestValidationBlocksAfterDeferral covers the order that the scenario readonly_abandoned_validation does not: the

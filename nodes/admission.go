@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // admissionQueue holds a node's new transactions until it has an idle CPU (Config.AdmitWhenIdle).

@@ -1,9 +1,9 @@
 package nodes
 
 import (
-	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

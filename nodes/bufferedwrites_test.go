@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // TestBufferedWritesOpenOneBranch delivers messages about T7 to a shard in orders that a faulty

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // channel carries controllers' messages between two leaders, once and in order, over a network

@@ -5,17 +5,17 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/engine/servicenode"
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/servicenode"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Cluster is the nodes of a run. It implements client.Cluster for the clients

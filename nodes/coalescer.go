@@ -3,10 +3,10 @@ package nodes
 import (
 	"fmt"
 
-	"interleave/sim/event"
-	"interleave/sim/netsim"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // coalescer keeps one controller's periodic messages to another from piling up at a link or a CPU. While one

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // purchases is a workload whose requests are several transactions, conducted by the program:

@@ -5,17 +5,17 @@ import (
 	"time"
 
 	"interleave/internal/base/cpushare"
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Clients are the other end of the messages between clients and nodes.

@@ -5,7 +5,7 @@ package nodes_test
 import (
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	_ "interleave/txnproto/protocols"
 )

@@ -7,18 +7,18 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes"
 	"interleave/nodes/replication"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/controltest"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 	_ "interleave/txnproto/protocols"
-	"interleave/txnproto/wire"
 )
 
 // agree runs commands on both hosts.

@@ -4,12 +4,12 @@ import (
 	"math"
 	"time"
 
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/host"
-	"interleave/sim/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // costModel gives the size and the CPU time of messages.

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"interleave/internal/base/cpushare"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/station"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
-	"interleave/sim/station"
 	"interleave/txnproto"
 )
 

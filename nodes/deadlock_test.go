@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 	"interleave/workloads"
 )
 

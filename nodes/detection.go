@@ -1,9 +1,9 @@
 package nodes
 
 import (
-	"interleave/internal/engine/topology"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // Failure detection. Without it leaders never change, so everyone routes by the initial

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 	"interleave/internal/testutil/suite"
-	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 func (w *world) run(d time.Duration) { w.loop.RunUntil(w.loop.Now().Add(d)) }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // What Calvin keeps for recovery does not grow with the length of a run, even if a shard has no

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // TestInputFenceSurvivesLeaderChange: a sequencer rejects a delayed input that it has reported

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Follower reads

@@ -3,11 +3,11 @@ package nodes
 import (
 	"slices"
 
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/host"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // handover is an elected leader that must hear from every other shard before it serves.

@@ -3,12 +3,12 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // A leadership implements host.Leadership, which documents these methods.

@@ -3,13 +3,13 @@ package nodes
 import (
 	"fmt"
 
-	"interleave/internal/engine/runevent"
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/topology"
 )
 
 // leadership is one term of a shard at one node, from its election until it steps down:

@@ -1,12 +1,12 @@
 package nodes
 
 import (
-	"interleave/internal/engine/execmode"
 	"interleave/nodes/internal/host"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/commit/twophase"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/execmode"
+	"interleave/txnproto/engine/wire"
 )
 
 // execution is what the nodes need to know about how transactions execute.

@@ -3,13 +3,13 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The clients' connection to the cluster, and the events that carry messages.

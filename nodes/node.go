@@ -3,13 +3,13 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/clienthook"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // Node is a machine: CPUs, a log disk, and the replicas placed on it.

@@ -3,7 +3,7 @@ package nodes
 import (
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
+	"interleave/txnproto/engine/client"
 	_ "interleave/txnproto/protocols"
 	"interleave/workloads"
 )

@@ -1,13 +1,13 @@
 package nodes
 
 import (
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/servicenode"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/servicenode"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // OracleConfig describes the timestamp oracle.

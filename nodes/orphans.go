@@ -2,10 +2,10 @@ package nodes
 
 import (
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/clienthook"
+	"interleave/txnproto/engine/wire"
 )
 
 // Orphaned operations

@@ -1,9 +1,9 @@
 package nodes
 
 import (
-	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/hardware"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // repeatFilter drops a shard's repeated message while an earlier copy waits for an overloaded CPU.

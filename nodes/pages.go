@@ -3,10 +3,10 @@ package nodes
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // readPages reads the pages of all operations in m in parallel, and returns when they are in memory.

@@ -3,12 +3,12 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // peerTable is what a leader knows about the leaders of the other shards. It learns only from

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 	"interleave/workloads"
 
-	_ "interleave/txnproto/snapshot"
+	_ "interleave/txnproto/protocols"
 )
 
 // conduct runs one transaction after another for each client, tried until it commits, and

@@ -2,10 +2,10 @@ package nodes
 
 import (
 	"interleave/internal/base/freelist"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // queuedCalls records which calls of clients wait for a machine's CPU. Keepalives bypass that queue, and the machine

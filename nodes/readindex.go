@@ -3,11 +3,11 @@ package nodes
 import (
 	"slices"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/host"
-	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // ReadPath selects who serves a read, and how a leader knows that it has not been replaced.

@@ -3,11 +3,11 @@ package nodes
 import (
 	"time"
 
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // This file charges Config.CPUMessage for the messages that transport.send carries. Package replication charges for

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/kernel/rng"
 	"interleave/internal/testutil/suite"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 

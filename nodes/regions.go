@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -1,10 +1,10 @@
 package nodes
 
 import (
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Connection resets. When a node's process is killed, its host resets the open connections, and then

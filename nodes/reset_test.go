@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

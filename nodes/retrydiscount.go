@@ -3,7 +3,7 @@ package nodes
 import (
 	"time"
 
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // discounted returns what is left of d, the CPU time of an operation of m, under Config.RetryDiscount. An operation

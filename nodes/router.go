@@ -1,10 +1,10 @@
 package nodes
 
 import (
-	"interleave/sim/event"
-	"interleave/sim/netsim"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // How a node sends messages. They leave after its send delay.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 func TestEveryProtocolRarelyAllocates(t *testing.T) {

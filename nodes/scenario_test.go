@@ -9,13 +9,13 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
 	_ "interleave/txnproto/commit/parallel"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // TestScenarios runs the files of testdata/scenarios: a few transactions, a

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 

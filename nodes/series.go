@@ -4,11 +4,11 @@ import (
 	"maps"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/station"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // seriesFilter keeps heartbeats and retransmissions from queueing behind themselves at a link or a CPU. It drops a

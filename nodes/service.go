@@ -5,16 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/engine/commitwire"
-	"interleave/internal/engine/servicenode"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/servicenode"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/wire"
 )
 
 // serviceMachine implements servicenode.Machine.

@@ -3,12 +3,12 @@ package nodes
 import (
 	"slices"
 
-	"interleave/internal/engine/servicenode"
-	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/election"
+	"interleave/nodes/servicenode"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // serviceGroup is the machines of a service that has standbys. Each runs a member of an election.Group.

@@ -6,15 +6,15 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/engine/causality"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/nodes/causality"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // tracer observes the cluster's messages and log entries. It reports them as the events of a run, or with the locks as

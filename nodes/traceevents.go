@@ -4,11 +4,11 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/netsim"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // How the tracer turns messages and leaderships into events.

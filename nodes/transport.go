@@ -3,13 +3,13 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // transport puts messages on the network, and applies the faults in effect to messages and events.

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

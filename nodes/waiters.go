@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

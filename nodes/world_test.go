@@ -5,17 +5,17 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	_ "interleave/internal/testutil/ballast"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // world is a whole run in a test: clients, network, nodes and replication.

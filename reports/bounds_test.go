@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/render/overview"
-	"interleave/internal/testutil/fake"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 )
 
 func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {

@@ -3,8 +3,8 @@ package reports
 import (
 	"io"
 
-	"interleave/internal/analysis/regress"
-	"interleave/internal/render/changes"
+	"interleave/reports/analysis/regress"
+	"interleave/reports/render/changes"
 )
 
 // Changes is the outcome of comparing new results with old ones.

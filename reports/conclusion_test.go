@@ -12,14 +12,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/stats"
-	"interleave/internal/render/answer"
-	"interleave/internal/render/overview"
-	"interleave/internal/render/summary"
 	_ "interleave/internal/testutil/ballast"
-	"interleave/internal/testutil/fake"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/render/answer"
+	"interleave/reports/render/overview"
+	"interleave/reports/render/summary"
+	"interleave/reports/result/fake"
 )
 
 // wide is a width at which no table omits a column.

@@ -7,15 +7,15 @@
 // This package has only the entry points. The work is done in these:
 //
 //	reports/result              the types of a result, the table of metrics, result files
-//	internal/analysis/collect   the measurement of a run
-//	internal/analysis/stats     means, confidence intervals and hypothesis tests
-//	internal/analysis/runset    the settings that vary among runs, and means over seeds
-//	internal/analysis/rank      rankings, conclusions, crossovers and the choice among fixes
-//	internal/analysis/regress   regression tests and thresholds
-//	internal/render/summary     the summary ([WriteAnswer])
-//	internal/render/details     all tables ([WriteTable])
-//	internal/render/changes     the report of [Compare]
-//	internal/render/export      JSON, CSV and the benchmark format
+//	reports/analysis/collect   the measurement of a run
+//	reports/analysis/stats     means, confidence intervals and hypothesis tests
+//	reports/analysis/runset    the settings that vary among runs, and means over seeds
+//	reports/analysis/rank      rankings, conclusions, crossovers and the choice among fixes
+//	reports/analysis/regress   regression tests and thresholds
+//	reports/render/summary     the summary ([WriteAnswer])
+//	reports/internal/details     all tables ([WriteTable])
+//	reports/render/changes     the report of [Compare]
+//	reports/render/export      JSON, CSV and the benchmark format
 //
 // [Result] is an alias. To see its fields and their types, run
 //

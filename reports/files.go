@@ -3,8 +3,8 @@ package reports
 import (
 	"io"
 
-	"interleave/internal/analysis/rank"
-	"interleave/internal/render/export"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/export"
 	"interleave/reports/result"
 )
 

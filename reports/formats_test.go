@@ -13,15 +13,15 @@ import (
 	"testing/iotest"
 	"time"
 
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/regress"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/changes"
-	"interleave/internal/render/export"
-	"interleave/internal/render/overview"
-	"interleave/internal/testutil/fake"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/regress"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/changes"
+	"interleave/reports/render/export"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 	"interleave/txnproto"
 )
 

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
-	"interleave/internal/render/overview"
-	"interleave/internal/testutil/fake"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 	"interleave/txnproto"
 )
 

@@ -3,10 +3,10 @@ package reports
 import (
 	"io"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
-	"interleave/internal/render/details"
-	"interleave/internal/render/summary"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/internal/details"
+	"interleave/reports/render/summary"
 )
 
 // Width is the default width of text, in columns. It is also the minimum.

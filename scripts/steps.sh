@@ -125,9 +125,9 @@ step_databases() {
 	collect_less
 	go -C tools/against vet ./...
 	go -C tools/against test -json ./... | count
-	files=$(grep -lE '^[A-Z][a-z]*: ' internal/course/labs/*/*.sql)
+	files=$(grep -lE '^[A-Z][a-z]*: ' course/labs/*/*.sql)
 	for system in sqlite postgres mariadb; do
-		labs="internal/course/labs/lost-update internal/course/labs/one-in-stock"
+		labs="course/labs/lost-update course/labs/one-in-stock"
 		if [[ $system == sqlite ]]; then labs=; fi
 		# shellcheck disable=SC2086
 		scripts/against "$system" -generate 50 $files $labs >"$out/$system" 2>&1 &

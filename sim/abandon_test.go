@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/kernel/event"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // TestAdmissionOnIdleCPU runs three transactions, A, B and C, that arrive together at one CPU. Each transaction

@@ -9,8 +9,8 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/internal/render/runtext"
 	"interleave/reports"
+	"interleave/reports/render/runtext"
 	"interleave/sim/spec"
 )
 

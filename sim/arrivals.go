@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"interleave/internal/engine/clienthook"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // divideArrivals assigns the arrivals of an open loop to zones, nodes and clocks in fixed proportions. Otherwise the

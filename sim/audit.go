@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"interleave/internal/base/userbug"
-	"interleave/internal/check/audit"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/audit"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
 	"interleave/txnproto/history"
 )
 

@@ -1,13 +1,13 @@
 package sim
 
 import (
-	"interleave/internal/check/audit"
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/audit"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
+	"interleave/txnproto/engine/wire"
 )
 
 // auditor records the clients' operations and their outcomes in an audit.Service, which finds outages and checks

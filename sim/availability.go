@@ -7,15 +7,15 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/backlog"
 	"interleave/internal/base/units"
-	"interleave/internal/check/audit"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
+	"interleave/reports/analysis/backlog"
 	"interleave/reports/result"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
 	"interleave/txnproto"
+	"interleave/txnproto/audit"
 )
 
 // minOutage returns the shortest gap between commits that can count as an outage.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // alone has the settings of a run without conflicts or queues.

@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The expected latency of an uncontended request is calculated by hand. The request waits for the end of its epoch,

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The latency of a transaction must be the number of message delays that docs/concepts/model.md gives, for each combination of

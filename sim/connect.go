@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"interleave/internal/analysis/checklist"
 	"interleave/reports"
+	"interleave/reports/analysis/checklist"
 	"interleave/reports/result"
 )
 

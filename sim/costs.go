@@ -9,17 +9,17 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
-	"interleave/internal/check/audit"
-	"interleave/internal/engine/execmode"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes"
 	"interleave/reports/result"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
-	"interleave/sim/station"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/audit"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
+	"interleave/txnproto/engine/wire"
 )
 
 // costMeter accumulates the work of the CPUs and disks since the start of the run, for the cost check. It is needed

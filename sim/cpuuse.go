@@ -3,9 +3,9 @@ package sim
 import (
 	"time"
 
+	"interleave/internal/kernel/station"
 	"interleave/nodes"
 	"interleave/reports/result"
-	"interleave/sim/station"
 )
 
 // cpuUse divides the busy time of a machine's CPUs by activity. It returns nil if they were idle.

@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // diskOnlyClient has the settings of a single client whose transactions read and write four rows. Only the

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"interleave/internal/base/userbug"
-	"interleave/sim/event"
-	"interleave/txnproto/client"
+	"interleave/internal/kernel/event"
+	"interleave/txnproto/engine/client"
 )
 
 // stopReason is why a run ended.

@@ -1,11 +1,11 @@
 package sim
 
 import (
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/fault"
 	"interleave/nodes"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // attachEvents describes a cluster to its event recorder.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/settingtable"
-	"interleave/internal/engine/execmode"
 	"interleave/reports/result"
+	"interleave/txnproto/engine/execmode"
 )
 
 // execution describes how the run executed its transactions, for example whether their read/write sets were

@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"interleave/internal/base/process"
-	"interleave/internal/engine/causality"
-	"interleave/internal/experiment/footprint"
-	"interleave/internal/render/sequence"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes"
-	"interleave/sim/rng"
+	"interleave/nodes/causality"
+	"interleave/reports/render/sequence"
+	"interleave/sim/internal/footprint"
 	"interleave/sim/spec"
-	"interleave/sim/vtime"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/sequence"
+	"interleave/reports/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -117,7 +117,7 @@ func TestExplainFollowsTheSlowestBranch(t *testing.T) {
 	}
 }
 
-// The expected values are counted from the published descriptions of the systems; see txnproto/systems/*/doc.go. The first
+// The expected values are counted from the published descriptions of the systems; see txnproto/internal/builtin/systems/*/doc.go. The first
 // three numbers of a case are the round trips, log writes and waits on the critical path. The fourth is the number
 // of log writes until the last lock is released.
 func TestExplainCountsOfSystems(t *testing.T) {

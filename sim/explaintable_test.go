@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	"interleave/internal/render/sequence"
+	"interleave/reports/render/sequence"
 )
 
 func TestExplainTableNamesTheClassAndLabelsMatrices(t *testing.T) {

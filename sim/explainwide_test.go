@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/render/sequence"
+	"interleave/reports/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/backlog"
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/servicenode"
+	"interleave/internal/kernel/fault"
 	"interleave/nodes"
 	"interleave/nodes/replication"
+	"interleave/nodes/servicenode"
+	"interleave/reports/analysis/backlog"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // The type faults injects the planned faults into a run. Its fields "conditions" and "leaders" are nil in a run without

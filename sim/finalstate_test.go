@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/kernel/rng"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 )

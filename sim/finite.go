@@ -3,7 +3,7 @@ package sim
 import (
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // exhaustibleWorkload is a workload with a fixed amount of work. Once that is done, further requests can only poll, so

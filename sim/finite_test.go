@@ -13,7 +13,7 @@ import (
 
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 var requestEnd = regexp.MustCompile(`(?m)^request .* end (\d+)$`)

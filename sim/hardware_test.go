@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 const freeUpdate = "protocol=2pl distribution=uniform keys=1000000 ops=1 update=1 cpu-op=0s "

@@ -3,10 +3,10 @@ package sim
 import (
 	"strconv"
 
-	"interleave/internal/analysis/collect"
+	"interleave/reports/analysis/collect"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 	"interleave/workloads"
 )
 

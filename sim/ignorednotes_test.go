@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 )
 

@@ -3,15 +3,15 @@ package sim
 import (
 	"fmt"
 
-	"interleave/internal/analysis/checklist"
 	"interleave/internal/base/memlimit"
 	"interleave/internal/base/message"
 	"interleave/internal/base/process"
-	"interleave/internal/experiment/footprint"
 	"interleave/nodes"
 	"interleave/reports"
-	"interleave/sim/recording"
+	"interleave/reports/analysis/checklist"
+	"interleave/sim/internal/footprint"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/recording"
 	"interleave/txnproto/history"
 )
 

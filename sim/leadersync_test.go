@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // slowSyncs has the settings of a run in which a sync takes 100 ms. A log write takes a round trip of 20 ms, plus two

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/collect"
-	"interleave/internal/analysis/steady"
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/reports/analysis/collect"
+	"interleave/reports/analysis/steady"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
 	"interleave/workloads"
 )
 

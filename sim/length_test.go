@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/caveat"
-	"interleave/internal/analysis/rank"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/rank"
 )
 
 // skewed executes a run on zipfian keys, with space-separated settings.

@@ -5,18 +5,18 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/check/audit"
-	"interleave/internal/engine/policies"
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
-	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/audit"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/policies"
 )
 
 // liveness is the progress check of a run with faults. Requests must make progress unless the active faults prevent

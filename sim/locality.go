@@ -1,11 +1,11 @@
 package sim
 
 import (
-	"interleave/internal/analysis/collect"
 	"interleave/internal/base/zones"
-	"interleave/internal/engine/clienthook"
+	"interleave/reports/analysis/collect"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // localityTracker classifies each request as local, foreign or multi-home, by the home regions of the rows that the

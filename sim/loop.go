@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
+	"interleave/internal/kernel/netsim"
 	"interleave/reports/result"
-	"interleave/sim/netsim"
+	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads"

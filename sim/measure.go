@@ -4,14 +4,14 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/collect"
-	"interleave/internal/engine/execmode"
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
+	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
-	"interleave/sim/event"
-	"interleave/sim/recording"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
+	"interleave/txnproto/engine/recording"
 )
 
 // measure creates the result from the statistics of the window, which ends at now.

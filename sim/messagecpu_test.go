@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // By the utilization law, a saturated CPU completes one transaction per service demand. A read-only transaction on one

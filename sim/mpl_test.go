@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // With mpl-keep=true, a request keeps its admission slot during its backoff, so the slot is idle. For the same

@@ -11,7 +11,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/sim/spec"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // oneFastServer is one server on which an operation takes 10 µs, and nothing else takes any time.

@@ -3,9 +3,9 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/analysis/collect"
-	"interleave/internal/engine/fault"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/reports/analysis/collect"
 )
 
 // outages tells the collector when a fault holds up some requests. Others may complete meanwhile, at a healthy shard for

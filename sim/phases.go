@@ -5,14 +5,14 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/analysis/collect"
 	"interleave/internal/base/surge"
-	"interleave/internal/engine/clienthook"
-	"interleave/internal/engine/phases"
+	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
+	"interleave/txnproto/engine/clienthook"
 	"interleave/workloads"
+	"interleave/workloads/phases"
 )
 
 // timetable has the phases of a run. It is empty in a pilot run.

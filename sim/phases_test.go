@@ -10,14 +10,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
+	"interleave/internal/kernel/rng"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
-	"interleave/sim/rng"
 )
 
 func runFields(t *testing.T, settings string) *reports.Result {

@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/checklist"
 	"interleave/nodes"
 	"interleave/reports"
+	"interleave/reports/analysis/checklist"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // plantedBugs has a bug for each check and each law of a result. A bug is a broken protocol, which the external

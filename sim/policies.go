@@ -1,9 +1,9 @@
 package sim
 
 import (
-	"interleave/internal/engine/policies"
 	"interleave/nodes"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 )
 
 // conflictObserver gives the policies the key over which a commit fails, as a real server's error would.

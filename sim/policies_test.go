@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/note"
+	"interleave/internal/kernel/event"
 	"interleave/reports"
-	"interleave/sim/event"
+	"interleave/reports/analysis/rank"
 	"interleave/txnproto"
 	"interleave/txnproto/policy"
 )

@@ -5,7 +5,7 @@ import (
 
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // One abort for each of 100 buffered requests is no livelock, although each of the two clients has had 50.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 func notesReconnaissance(r *reports.Result) bool {

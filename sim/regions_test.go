@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/render/overview"
 	"interleave/sim/spec"
 )
 

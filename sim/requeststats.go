@@ -3,11 +3,11 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/analysis/steady"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/reports/analysis/steady"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
 )
 
 // requestStats collects the statistics from which runLength decides the length of the run. The statistics cover the

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"interleave/internal/base/zones"
+	"interleave/internal/kernel/event"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

@@ -9,17 +9,17 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/analysis/diagnosis"
 	"interleave/internal/base/note"
 	"interleave/internal/base/process"
 	"interleave/internal/base/protofile"
-	"interleave/internal/engine/runevent"
-	"interleave/internal/experiment/footprint"
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes/replication"
+	"interleave/nodes/runevent"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/internal/diagnosis"
+	"interleave/sim/internal/footprint"
 	"interleave/sim/spec"
-	"interleave/sim/vtime"
 )
 
 // ErrInterrupted is returned, with a partial result, when a run's context is cancelled.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The test gives each duration setting in turn an exponential distribution. For each of many seeds, it measures the

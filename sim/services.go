@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/servicenode"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
+	"interleave/nodes/servicenode"
 	"interleave/reports/result"
-	"interleave/sim/netsim"
 	"interleave/txnproto/commit"
 )
 

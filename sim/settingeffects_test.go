@@ -11,7 +11,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/result"

@@ -3,9 +3,9 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/analysis/diagnosis"
 	"interleave/nodes"
 	"interleave/reports/result"
+	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // A saturated stage must limit the throughput to the inverse of its time per transaction, however many CPUs are idle.

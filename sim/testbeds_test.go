@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/kernel/rng"
 	"interleave/nodes"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/testutil/suite"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 func TestThinkTimeTakesEffectOrIsNoted(t *testing.T) {

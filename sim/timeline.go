@@ -3,11 +3,11 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/analysis/collect"
+	"interleave/internal/kernel/event"
+	"interleave/reports/analysis/collect"
 	"interleave/reports/timeline"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // timelineObserver forwards each event to both the collector and the timeline recorder. A run without a timeline

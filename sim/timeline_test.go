@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/internal/testutil/suite"
 	"interleave/reports/timeline"
 	"interleave/sim"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

@@ -9,8 +9,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/render/overview"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/analysis/collect"
+	"interleave/internal/kernel/clock"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
+	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
-	"interleave/sim/clock"
-	"interleave/sim/netsim"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // newStamping configures the source of the clients' timestamps. If timestamps come from clocks, it also creates the

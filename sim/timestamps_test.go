@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/schedule"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
+	"interleave/sim/stepwise"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/schedule"
 )
 
 // timestampProtocols returns the given protocols that use timestamps. The inOrder parameter says that the timestamp

@@ -7,14 +7,14 @@ import (
 	"sync"
 	"time"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/engine/execmode"
+	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
 )
 
 // The uncontended latency of each transaction class is measured in a pilot run, which is a short run with one

@@ -3,13 +3,13 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/analysis/collect"
-	"interleave/internal/check/audit"
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
+	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
-	"interleave/sim/event"
 	"interleave/sim/spec"
-	"interleave/txnproto/client"
+	"interleave/txnproto/audit"
+	"interleave/txnproto/engine/client"
 )
 
 // window is the measurement window of a run.

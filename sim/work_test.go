@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // A single client reads 40 rows and commits. The CPU must be charged for the operations, and under occ and silo also

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 )

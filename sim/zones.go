@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"interleave/internal/base/zones"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
 	"interleave/reports/result"
-	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

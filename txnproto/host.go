@@ -3,8 +3,8 @@ package txnproto
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // Host provides a shard's services to its controller. Actions take effect after the current
@@ -40,7 +40,7 @@ type Host interface {
 }
 
 // Timers schedules callbacks in virtual time. The controller must implement Timed. The type event.Timer is in
-// package interleave/sim/event.
+// package interleave/internal/kernel/event.
 type Timers interface {
 	// After schedules Timer(arg) after d. arg is opaque to the host.
 	After(d time.Duration, arg uint64) event.Timer

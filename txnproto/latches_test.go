@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"interleave/txnproto"
-	_ "interleave/txnproto/sqlite"
-	_ "interleave/txnproto/timestamp"
+	_ "interleave/txnproto/internal/builtin/sqlite"
+	_ "interleave/txnproto/internal/builtin/timestamp"
 )
 
 func TestLatchesOfACopy(t *testing.T) {

@@ -3,7 +3,7 @@ package txnproto
 import (
 	"time"
 
-	"interleave/internal/sql/indexop"
+	"interleave/txnproto/indexop"
 )
 
 // OpKind is the type of an operation.

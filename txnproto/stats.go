@@ -3,7 +3,7 @@ package txnproto
 import (
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // Work counts the CPU overhead of concurrency control. A controller increments the fields through

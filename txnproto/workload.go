@@ -3,7 +3,7 @@ package txnproto
 import (
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // Generator produces the requests of one client or of an open-loop arrival process. The n-th program

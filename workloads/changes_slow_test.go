@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // TestChecksAgreeWithFullChecks corrupts final states, and requires the same error as from the oracle. Each of the

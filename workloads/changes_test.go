@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

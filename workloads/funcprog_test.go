@@ -9,7 +9,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

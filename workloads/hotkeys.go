@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/clienthook"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 )
 
 func TestPositionOfTheHotKeys(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

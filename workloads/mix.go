@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"interleave/internal/base/input"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

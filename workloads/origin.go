@@ -1,6 +1,6 @@
 package workloads
 
-import "interleave/internal/engine/clienthook"
+import "interleave/txnproto/engine/clienthook"
 
 // origin says from where and when a request arrives. A generator embeds the origin of its next request, and each program
 // keeps a copy.

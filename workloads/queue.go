@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/note"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

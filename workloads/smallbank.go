@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

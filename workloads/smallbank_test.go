@@ -3,7 +3,7 @@ package workloads
 import (
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

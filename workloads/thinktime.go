@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/message"
-	"interleave/internal/engine/clienthook"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // A think time is a pause between two steps of a transaction, and some mixes never have those steps.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

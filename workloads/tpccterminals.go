@@ -1,7 +1,7 @@
 package workloads
 
 import (
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

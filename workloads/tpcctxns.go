@@ -3,7 +3,7 @@ package workloads
 import (
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/param"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"testing"
 
+	"interleave/internal/kernel/rng"
 	_ "interleave/internal/testutil/ballast"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

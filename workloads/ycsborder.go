@@ -3,7 +3,7 @@ package workloads
 import (
 	"sort"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 )
 
 // commitTimes proposes one entry at each of the given times, to a shard of three replicas whose syncs take 300 µs and whose

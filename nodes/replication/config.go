@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 )
 

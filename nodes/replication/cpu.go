@@ -3,9 +3,9 @@ package replication
 import (
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

@@ -3,8 +3,8 @@ package replication
 import (
 	"slices"
 
-	"interleave/sim/event"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/station"
 )
 
 // followerDisk passes a replica's writes to its node's disk, in order and at most maxBatch

@@ -1,8 +1,8 @@
 package replication
 
 import (
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

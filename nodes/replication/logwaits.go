@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

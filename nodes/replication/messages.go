@@ -1,9 +1,9 @@
 package replication
 
 import (
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 

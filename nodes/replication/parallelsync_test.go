@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // Ongaro 2014, section 10.2.1: the leader's write overlaps the round trip and the followers' writes.

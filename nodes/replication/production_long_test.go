@@ -17,7 +17,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // This file runs hashicorp/raft as a server does: with its default configuration, its own NetworkTransport, its own

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"interleave/internal/base/freelist"
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

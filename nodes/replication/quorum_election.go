@@ -1,9 +1,9 @@
 package replication
 
 import (
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The library's log begins with the group's configuration, which every replica has from the start in

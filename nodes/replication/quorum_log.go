@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 )
 
 // quorumLog holds the entries after base and up to last.

@@ -3,7 +3,7 @@ package replication
 import (
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // settleEvery is how often a leader sends the commit index while Settle waits for a slow follower.

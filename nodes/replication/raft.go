@@ -3,9 +3,9 @@ package replication
 import (
 	"fmt"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

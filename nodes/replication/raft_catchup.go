@@ -3,9 +3,9 @@ package replication
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
 )
 
 // A snapshot is streamed in chunks ahead of its InstallSnapshot request. The sender paces them,

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // A follower of hashicorp/raft syncs one AppendEntries of at most 64 entries at a time. The queue

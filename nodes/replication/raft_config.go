@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/sim/vtime"
+	"interleave/internal/kernel/vtime"
 	"interleave/txnproto"
 )
 

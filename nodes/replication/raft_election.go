@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // election is a replica's state as a follower or a candidate.

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 )
 
 const (

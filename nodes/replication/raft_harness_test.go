@@ -12,16 +12,16 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
-	"interleave/sim/vtime"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // raftScenario is a run of closed-loop clients on a replication, with faults.

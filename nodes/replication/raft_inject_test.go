@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package replication
 import (
 	"slices"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // leadership is a replica's state as a leader: its heartbeats, its lease and its followers' progress.

@@ -6,10 +6,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/runevent"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/txnproto/wire"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/nodes/runevent"
+	"interleave/txnproto/engine/wire"
 )
 
 // Heartbeats and pre-votes are datagrams: they can be lost, reordered and duplicated. RPCs

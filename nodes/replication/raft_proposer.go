@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 )
 
 // proposer gathers a leader's proposals into batches, and writes one batch at a time to the log disk.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/fault"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 )
 
 // recoveryTimeouts is how many minimum election timeouts a shard may take to commit again after

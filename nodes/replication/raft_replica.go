@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // rpcClient sends the RPCs that a replica's instance makes, and returns their responses to it.

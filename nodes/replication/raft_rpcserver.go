@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // rpcServer passes the RPCs of other replicas to the instance. Requests can be late or duplicated,

@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/vtime"
 )
 
 // withFollower runs f on a replica whose log is entry 1 of term 1 and entries 2 to 9 of term 2.

@@ -11,13 +11,13 @@ import (
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
 
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/station"
-	"interleave/sim/vtime"
 	"interleave/txnproto"
 )
 

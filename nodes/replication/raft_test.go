@@ -14,10 +14,10 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/vtime"
 	"interleave/nodes"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
-	"interleave/sim/vtime"
 	"interleave/txnproto"
 )
 

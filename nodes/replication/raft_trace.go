@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/internal/engine/runevent"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/runevent"
 )
 
 // replicaTracer reports the changes of a replica's role and log as events. The library changes them on its own

@@ -1,6 +1,6 @@
 package replication
 
-import "interleave/sim/event"
+import "interleave/internal/kernel/event"
 
 // leaderTransfer returns a shard to its preferred replica after a failover (Ongaro 2014, section 3.10).
 // The library's own leadership transfer depends on its timers, so it is implemented here:

@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // errCallAbandoned ends a call whose response is no longer awaited.

@@ -1,8 +1,8 @@
 package replication
 
 import (
-	"interleave/sim/event"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/station"
 )
 
 // logWriter passes the writes of a replica's store to the simulated log disk, and holds back the

@@ -2,11 +2,11 @@ package replication
 
 import (
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Rounds of heartbeats that confirm a leadership for reads; see nodes.ReadIndex.

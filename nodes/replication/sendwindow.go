@@ -3,8 +3,8 @@ package replication
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 )
 
 // commitTimeout is the default of the library's CommitTimeout. Its timer runs for one to two times as long.

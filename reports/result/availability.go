@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/settingtable"
+	"interleave/reports/analysis/stats"
 )
 
 // Availability describes the effect of a run's faults on its clients. Times count from the start of the

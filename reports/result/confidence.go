@@ -3,7 +3,7 @@ package result
 import (
 	"encoding/json"
 
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/stats"
 )
 
 // Confidence holds 95% confidence intervals by the method of batch means. The window is divided into

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/stats"
 )
 
 // Misses counts the requests of a run or a class that reached their deadline.

@@ -7,8 +7,8 @@ import (
 	"io"
 	"strings"
 
-	"interleave/internal/analysis/settings"
 	"interleave/internal/base/input"
+	"interleave/reports/analysis/settings"
 )
 
 // ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/stats"
 )
 
 // Definition is a row of the table in metrics.go: a metric, and how to read it from a result. A metric may have a

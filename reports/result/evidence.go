@@ -3,8 +3,8 @@ package result
 import (
 	"cmp"
 
-	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/outcome"
 )
 
 // Evidence returns the evidence of the run, for a detector to add to.

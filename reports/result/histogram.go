@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/percentile"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/percentile"
 )
 
 // LacksHistograms reports whether the run is from before version 0.7, and so has requests but no histogram of them.

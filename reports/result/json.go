@@ -3,7 +3,7 @@ package result
 import (
 	"encoding/json"
 
-	"interleave/internal/analysis/outcome"
+	"interleave/reports/analysis/outcome"
 )
 
 // jsonResult has the fields of Result without its methods.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/input"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/stats"
 	"interleave/txnproto"
 )
 

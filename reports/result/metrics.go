@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/tally"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/analysis/tally"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // This file is the table of metrics. One row gives a metric its CSV rows, its mean over seeds, its
@@ -23,11 +23,11 @@ import (
 //
 //  1. Add a field to Result in result.go. Older results lack it, so make it a pointer with omitempty. Its JSON name must
 //     be that of the metric, whose help documents it. Give it a value in TestMetricTable in measure_test.go.
-//  2. In internal/analysis/collect, count it in collector.go, clear it in ResetWindow to exclude the warm-up, and store
+//  2. In reports/analysis/collect, count it in collector.go, clear it in ResetWindow to exclude the warm-up, and store
 //     it in finish.go.
 //  3. Append a row to classMetrics or runMetrics. Read a pointer with ofOptional, and add simulatedOnly if the clients of
 //     a real cluster cannot observe the value.
-//  4. Test it against a value that is known by hand. Run go test ./reports/result ./internal/analysis/collect, and
+//  4. Test it against a value that is known by hand. Run go test ./reports/result ./reports/analysis/collect, and
 //     scripts/regenerate.
 
 const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher

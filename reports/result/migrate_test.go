@@ -6,8 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/outcome"
 )
 
 func decode(t *testing.T, text string) *Result {

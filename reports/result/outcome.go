@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
 )
 
 var ofRecovery = map[Recovery]outcome.Outcome{

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
 )
 
 func TestFailedRequestsHideLatencies(t *testing.T) {

@@ -1,6 +1,6 @@
 package result
 
-import "interleave/internal/analysis/settings"
+import "interleave/reports/analysis/settings"
 
 // PeakLoad is the value of the setting clients that asks for the load with the highest throughput.
 const PeakLoad = settings.PeakLoad

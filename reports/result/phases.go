@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/percentile"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/percentile"
 )
 
 // Phase has the metrics of one phase of a run. Its Class describes the requests that arrived in it, whenever they ended,

@@ -3,7 +3,7 @@ package result
 import (
 	"cmp"
 
-	"interleave/internal/analysis/tally"
+	"interleave/reports/analysis/tally"
 )
 
 // DescribeReason returns a short definition of one of the run's abort reasons.

@@ -8,12 +8,12 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/settings"
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/settings"
+	"interleave/reports/analysis/stats"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/wire"
 	"interleave/txnproto/history"
-	"interleave/txnproto/wire"
 )
 
 // Verdict is the outcome of a run: ok, or the kind of failure.

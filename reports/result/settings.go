@@ -3,8 +3,8 @@ package result
 import (
 	"slices"
 
-	"interleave/internal/analysis/settings"
 	"interleave/internal/base/settingtable"
+	"interleave/reports/analysis/settings"
 )
 
 // decodedSettings caches Result.Settings.

@@ -3,8 +3,8 @@ package result
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/stats"
 )
 
 // This file counts the clients of a closed loop that are not served. Each adds only one request to the starved share, however

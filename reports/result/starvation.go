@@ -3,8 +3,8 @@ package result
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/stats"
 )
 
 // Threshold is the response time beyond which a request of one class is late.

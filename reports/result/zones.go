@@ -3,8 +3,8 @@ package result
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/stats"
 )
 
 // Zones has the metrics by zone of a run on a network of several zones.

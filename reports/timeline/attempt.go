@@ -3,9 +3,9 @@ package timeline
 import (
 	"time"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // Ending is the outcome of an attempt.

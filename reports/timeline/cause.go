@@ -3,10 +3,10 @@ package timeline
 import (
 	"fmt"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/internal/render/label"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/reports/render/label"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // cause says why the attempt was aborted, and with whom it conflicted.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
-	"interleave/reports/draw"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/reports/render/draw"
 	"interleave/txnproto"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 const ms = event.Time(1e6)

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // Life records the history of one request: its own attempts, and the concurrent attempts of other requests, which

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/diagram"
-	"interleave/internal/render/label"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/reports/internal/diagram"
+	"interleave/reports/render/label"
 	"interleave/txnproto"
 )
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/render/label"
+	"interleave/reports/analysis/tally"
+	"interleave/reports/render/label"
 	"interleave/txnproto"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
-	"interleave/internal/render/label"
+	"interleave/reports/render/label"
 	"interleave/txnproto"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/render/label"
-	"interleave/internal/render/overview"
+	"interleave/internal/kernel/event"
 	"interleave/reports"
-	"interleave/sim/event"
+	"interleave/reports/render/label"
+	"interleave/reports/render/overview"
 )
 
 // Plan selects the runs and the time interval of a comparison's timeline. The interval is long enough

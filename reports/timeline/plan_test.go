@@ -3,7 +3,7 @@ package timeline
 import (
 	"testing"
 
-	"interleave/internal/render/overview"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
 )
 

@@ -3,10 +3,10 @@ package timeline
 import (
 	"slices"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
 )
 
 // Stretch retains the attempts that overlap a time interval. It implements Keeper, and lets the run

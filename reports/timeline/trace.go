@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/engine/clienthook"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/clienthook"
+	"interleave/txnproto/engine/wire"
 )
 
 // Trace writes a whole run in Chrome's trace event format, which Perfetto reads:

@@ -3,7 +3,7 @@ package timeline
 import (
 	"strconv"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package timeline
 import (
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -25,7 +25,7 @@ func TestInstallations(t *testing.T) {
 	home := t.TempDir()
 	checkout := filepath.Join(home, "interleave")
 	// Files that the test itself reads invalidate its cached result.
-	for _, dir := range []string{"cmd", "docs", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
+	for _, dir := range []string{"cmd", "course", "docs", "experiments", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
 		check(t, os.CopyFS(filepath.Join(checkout, dir), os.DirFS("../../"+dir)))
 	}
 	copyFiles(t, checkout, "go.mod", "go.sum", "source.go", "source_gen.go", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff")
@@ -39,7 +39,7 @@ func TestInstallations(t *testing.T) {
 	t.Run("library", func(t *testing.T) { useLibrary(t, filepath.Join(home, "study")) })
 
 	installed, archive := filepath.Join(home, "simulate"), filepath.Join(home, "release.tar.gz")
-	run(t, checkout, installed, "serve", "--out", "cmd/site/built")
+	run(t, checkout, installed, "serve", "--out", "cmd/internal/site/built")
 	run(t, checkout, "go", "build", "-tags", "page", "./cmd/simulate")
 	check(t, pack(archive, filepath.Join(checkout, "simulate"), os.DirFS("../..")))
 	check(t, os.RemoveAll(checkout))
@@ -124,7 +124,7 @@ func useStaticSite(t *testing.T, url string) {
 	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
 	module, err := gzip.NewReader(bytes.NewReader(get(t, url+"simulator.bin")))
 	check(t, err)
-	// A line of JSON precedes the module's header; see cmd/site/pack.go.
+	// A line of JSON precedes the module's header; see cmd/internal/site/pack.go.
 	if packed, err := io.ReadAll(module); err != nil || !bytes.Contains(packed, []byte("]\n\x00asm")) {
 		t.Errorf("simulator.bin is not packed WebAssembly: %v", err)
 	}

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/internal/testutil/golden"
 	_ "interleave/internal/testutil/tuned"
 	"interleave/reports/result"

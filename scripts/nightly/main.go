@@ -21,9 +21,9 @@ import (
 	"syscall"
 	"time"
 
+	"interleave/experiments/builds"
+	"interleave/experiments/nightly"
 	"interleave/internal/base/exit"
-	"interleave/internal/experiment/nightly"
-	"interleave/sim/programs"
 )
 
 // exitTimeout is the exit code of timeout(1), which macOS lacks.

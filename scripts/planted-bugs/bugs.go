@@ -69,7 +69,7 @@ var bugs = []bug{
 		"	if promises && !first && c.cfg.Shards > 1 {", "	if promises && !first && c.cfg.Shards < 0 {",
 	},
 	{ // a client retries a commit that has timed out, without querying its outcome
-		"timeout-as-abort", "txnproto/client/coordinated.go",
+		"timeout-as-abort", "txnproto/engine/client/coordinated.go",
 		"	shard := s.branches.list[0].Shard\n",
 		"	shard := s.branches.list[0].Shard\n	if !s.c.cfg.AtNodes {\n		s.branches.clear()\n		s.attempt.abort(txnproto.RPCTimeout)\n		return\n	}\n",
 	},
@@ -96,7 +96,7 @@ var bugs = []bug{
 		"	storage.Read(p.machine.Store, row, op.Snapshot)\n	row.Value = storage.Empty(p.machine.Store).Get(op.Key).Value\n",
 	},
 	{ // an install keeps the old value
-		"install-old-value", "internal/engine/storage/store.go",
+		"install-old-value", "nodes/storage/store.go",
 		"		v = r.version() + 1\n		s.set(r, oldVersion{p.Value, v, p.Deleted})",
 		"		v = r.version() + 1\n		s.set(r, oldVersion{r.value, v, p.Deleted})",
 	},
@@ -111,22 +111,22 @@ var bugs = []bug{
 		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = x.h.ctl.Access(&b.tx, &m.Op)\n	}\n	answer := x.count(v)\n",
 	},
 	{ // one shard omits one shared lock in a hundred
-		"rare-missing-lock", "txnproto/locking/twophase.go",
+		"rare-missing-lock", "txnproto/internal/builtin/locking/twophase.go",
 		"	if c.fastPath && ",
 		"	if op.Kind == txnproto.Read && c.locks.Host.Shard() == 0 && tx.ID%100 == 0 {\n		return txnproto.Granted\n	}\n	if c.fastPath && ",
 	},
 	{ // SSI ignores committed read-only readers
-		"ssi-read-only", "txnproto/snapshot/internal/ssi/ssi.go",
+		"ssi-read-only", "txnproto/internal/builtin/snapshot/ssi/ssi.go",
 		"(r.readOnly && r.snapshot > w.snapshot || !r.readOnly",
 		"(!r.readOnly",
 	},
 	{ // the log keeps only the low half of each value, so that all replicas agree on the wrong one
-		"truncated-log-value", "internal/engine/codec/codec.go",
+		"truncated-log-value", "nodes/storage/codec/codec.go",
 		"le.AppendUint64(b, uint64(p.Value))",
 		"le.AppendUint64(b, uint64(uint32(p.Value)))",
 	},
 	{ // a read of an old version returns the newest value
-		"old-version-new-value", "internal/engine/storage/store.go",
+		"old-version-new-value", "nodes/storage/store.go",
 		"row.Exists = o.value, o.version, !o.deleted",
 		"row.Exists = r.value, o.version, !o.deleted",
 	},
@@ -146,7 +146,7 @@ var bugs = []bug{
 		"if p.Key < m.Op.Key || p.Key >= m.Op.End || p.Deleted {",
 	},
 	{ // deterministic execution installs, and counts, only two writes of a transaction
-		"calvin-drops-write", "txnproto/client/executor.go",
+		"calvin-drops-write", "txnproto/engine/client/executor.go",
 		"	return ran\n}\n\n// runProgram",
 		"	ran.Puts = ran.Puts[:min(len(ran.Puts), 2)]\n	return ran\n}\n\n// runProgram",
 	},
@@ -160,68 +160,68 @@ var bugs = []bug{
 		"txnproto.Put{Key: op.Key}",
 	},
 	{ // a client that dies while committing blocks a new leader
-		"dead-client-is-oldest", "txnproto/client/oldest.go",
+		"dead-client-is-oldest", "txnproto/engine/client/oldest.go",
 		" && !awaitsOnlyOutcome(s)", "",
 	},
 	{ // a node that reaches no leader keeps the requests that it executes
-		"no-hand-back", "txnproto/client/leadercache.go",
+		"no-hand-back", "txnproto/engine/client/leadercache.go",
 		"e.searches > topology.TicksPerTimeout", "e.searches < 0",
 	},
 	{ // a commit does not guard the ranges that it has scanned
-		"etcd-unguarded-scan", "txnproto/systems/etcd/client.go",
+		"etcd-unguarded-scan", "txnproto/internal/builtin/systems/etcd/client.go",
 		"	c.guards = append(c.guards, got.ranges...)\n", "",
 	},
 	{ // a repeated txn is reported as aborted, although its entry has been applied
-		"etcd-forgotten-commit", "txnproto/systems/etcd/server.go",
+		"etcd-forgotten-commit", "txnproto/internal/builtin/systems/etcd/server.go",
 		"case s.env.Committed(&m.Tx):", "case false:",
 	},
 	{ // a coordinator announces a commit as soon as it is logged
-		"spanner-no-commit-wait", "txnproto/systems/spanner/coordinator.go",
+		"spanner-no-commit-wait", "txnproto/internal/builtin/systems/spanner/coordinator.go",
 		"untilAfter(c.Tx().CommitTS); d > 0 {", "untilAfter(c.Tx().CommitTS); d > 0 && false {",
 	},
 	{ // a read-only transaction does not wait for prepared writers
-		"spanner-no-safe-time", "txnproto/systems/spanner/controller.go",
+		"spanner-no-safe-time", "txnproto/internal/builtin/systems/spanner/controller.go",
 		"writtenKey(writer, op); conflict {", "writtenKey(writer, op); conflict && false {",
 	},
 	{ // a resolver misses writes into a range that was scanned
-		"fdb-no-range-conflict", "txnproto/systems/foundationdb/resolver.go",
+		"fdb-no-range-conflict", "txnproto/internal/builtin/systems/foundationdb/resolver.go",
 		"	if read.hi == read.lo+1 {\n", "	if read.hi > read.lo {\n",
 	},
 	{ // a batch counts as committed when its first log has it
-		"fdb-first-log-commits", "txnproto/systems/foundationdb/commitproxy.go",
+		"fdb-first-log-commits", "txnproto/internal/builtin/systems/foundationdb/commitproxy.go",
 		"return c.To == m.From }", "return c.To == m.From || m.Kind == pushed }",
 	},
 	{ // a client retries a commit whose result is unknown
-		"fdb-unknown-is-abort", "txnproto/systems/foundationdb/client.go",
+		"fdb-unknown-is-abort", "txnproto/internal/builtin/systems/foundationdb/client.go",
 		"case g.committed == c.a.Tx().ID:", "case false:",
 	},
 	{ // a read ignores the writes in its uncertainty interval
-		"crdb-no-uncertainty", "txnproto/systems/cockroach/controller.go",
+		"crdb-no-uncertainty", "txnproto/internal/builtin/systems/cockroach/controller.go",
 		"	if newest == 0 {\n", "	if newest >= 0 {\n",
 	},
 	{ // a refresh ignores committed writes
-		"crdb-blind-refresh", "txnproto/systems/cockroach/controller.go",
+		"crdb-blind-refresh", "txnproto/internal/builtin/systems/cockroach/controller.go",
 		"		if v.ts <= ts {\n", "		if v.ts <= t.readTS {\n",
 	},
 	{ // status recovery commits although an in-flight write is missing
-		"crdb-missing-write", "txnproto/systems/cockroach/records.go",
+		"crdb-missing-write", "txnproto/internal/builtin/systems/cockroach/records.go",
 		"	if m.Reason != txnproto.NoReason {\n", "	if false {\n",
 	},
 	{ // the secondaries commit before the primary, which a resolver can still roll back
-		"percolator-secondary", "txnproto/systems/percolator/committer.go",
+		"percolator-secondary", "txnproto/internal/builtin/systems/percolator/committer.go",
 		"	c.call = commitPrimary\n",
 		"	c.call = commitPrimary\n	for i := 1; i < len(c.plan.shards); i++ {\n		c.a.Send(i, commit.Message{Kind: commit.Decide, Outcome: txnproto.Committed})\n	}\n",
 	},
 	{ // an async commit ignores the snapshots that its shards have served
-		"percolator-no-max-ts", "txnproto/systems/percolator/mvcc.go",
+		"percolator-no-max-ts", "txnproto/internal/builtin/systems/percolator/mvcc.go",
 		"max(l.minCommitTS, c.maxTS+1)", "max(l.minCommitTS, tx.TS+1)",
 	},
 	{ // a one-phase commit whose writes were pushed does not refresh its reads
-		"crdb-one-phase-pushed", "txnproto/systems/cockroach/records.go",
+		"crdb-one-phase-pushed", "txnproto/internal/builtin/systems/cockroach/records.go",
 		"if ts > h.readTS && !h.noReads {", "if ts > h.readTS && !h.noReads && m.Shards != nil {",
 	},
 	{ // a row is locked with a conflict, but for_update_ts stays, so commit_ts can equal the row's version
-		"tidb-no-retry", "txnproto/systems/percolator/locker.go",
+		"tidb-no-retry", "txnproto/internal/builtin/systems/percolator/locker.go",
 		"	retry = l.conflict\n", "	retry = false\n",
 	},
 
@@ -272,7 +272,7 @@ var bugs = []bug{
 		"hw.Apply(shard, rows)", "hw.Apply(shard, min(rows, 1))",
 	},
 	{ // a log write does not spend the CPU time after its last sync
-		"log-cpu-cut-short", "sim/station/writesteps.go",
+		"log-cpu-cut-short", "internal/kernel/station/writesteps.go",
 		"if cfg.CPU == 0 {", "if cfg.CPU == 0 || s.writes.at(id).synced == cfg.syncs() {",
 	},
 	{ // clients in a group of shared-cpus send and receive at no cost
@@ -304,7 +304,7 @@ var bugs = []bug{
 		"if m.stored > g.replicas[0].matched {", "if false {",
 	},
 	{ // multi-home transactions go to their homes without a global order
-		"slog-no-global-order", "txnproto/deterministic/slog/slog.go",
+		"slog-no-global-order", "txnproto/internal/builtin/deterministic/slog/slog.go",
 		"o.Post(o.Leader(o.Geography.Ordering), unordered{b})", "o.Post(o.Leader(o.Region), unordered{b})",
 	},
 	{ // a partition that only reads releases its locks before the others have theirs
@@ -316,11 +316,11 @@ var bugs = []bug{
 		"return !slices.ContainsFunc(t.part.homes, func(home", "return !slices.ContainsFunc(t.part.homes[:1], func(home",
 	},
 	{ // each region resolves a deadlock in the order in which it has found the transactions
-		"detock-arrival-order", "txnproto/deterministic/detock/resolver.go",
+		"detock-arrival-order", "txnproto/internal/builtin/deterministic/detock/resolver.go",
 		"		slices.Sort(component)\n", "",
 	},
 	{ // a deadlock is resolved although a transaction that it waits for may still join it
-		"detock-unstable-component", "txnproto/deterministic/detock/graph.go",
+		"detock-unstable-component", "txnproto/internal/builtin/deterministic/detock/graph.go",
 		"return !before.stable && !before.onStack })", "return false })",
 	},
 }

@@ -94,7 +94,7 @@ func (b bug) scope() []string {
 		return []string{"--protocol", "calvin,aria", "--fault-kinds", "partition,one-way,bridge"}
 	case prefix == "tidb", prefix == "slog", prefix == "detock": // they share a package with another protocol
 		return []string{"--protocol", prefix}
-	case dir == "txnproto/systems/", system == "calvin":
+	case dir == "txnproto/internal/builtin/systems/", system == "calvin":
 		return []string{"--protocol", system}
 	default:
 		return nil

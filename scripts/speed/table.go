@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/stats"
+	"interleave/reports/analysis/stats"
 )
 
 // row is the result of a benchmark. Samples with the same index are a pair.

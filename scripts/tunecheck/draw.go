@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // drawer draws the configurations of one check.

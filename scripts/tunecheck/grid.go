@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/outcome"
-	"interleave/internal/analysis/steady"
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/steady"
+	"interleave/reports/render/overview"
 )
 
 // stage is a set of runs, whose seeds neither a search nor another stage uses.

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/experiment/loadsearch"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/pool/loadsearch"
 )
 
 const limitHeader = "command,load,too_high,long_runs_that_hold,long_runs_ms,holds_10_percent_higher"

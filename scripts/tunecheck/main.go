@@ -21,12 +21,12 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/tunereport"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/tune"
+	"interleave/experiments/tune"
+	"interleave/internal/kernel/rng"
 	"interleave/reports"
+	"interleave/reports/analysis/tunereport"
 	"interleave/sim"
-	"interleave/sim/rng"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

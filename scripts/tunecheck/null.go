@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/internal/analysis/tunereport"
-	"interleave/internal/experiment/tune"
+	"interleave/experiments/tune"
+	"interleave/internal/kernel/rng"
 	"interleave/reports"
-	"interleave/sim/rng"
+	"interleave/reports/analysis/tunereport"
 	"interleave/sim/spec"
 )
 

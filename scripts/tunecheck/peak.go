@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/experiment/loadsearch"
 	"interleave/reports/result"
+	"interleave/sim/pool/loadsearch"
 )
 
 const peakHeader = "command,lower_bound,peak_clients,peak_throughput,grid_clients,grid_throughput,difference_percent,headroom_percent"

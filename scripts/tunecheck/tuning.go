@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/experiment/tune"
+	"interleave/experiments/tune"
 )
 
 const tuningHeader = "command,status,points,choice,throughput,grid_choice,grid_throughput,difference_percent"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
 )
 
 // The tests of this file check, without simulating, that the generator writes the committed CSV files and their sections

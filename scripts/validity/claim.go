@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/schedule"
+	"interleave/sim/stepwise"
+	"interleave/txnproto/schedule"
 )
 
 // claim is one row of the page: what theory or a publication expects, and what decides

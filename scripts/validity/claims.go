@@ -174,7 +174,7 @@ var optimism = section{
 			runs:   []string{"--protocol occ,silo" + skewed},
 			judge:  within(0.1, throughput),
 			// No setting removes this wait. To test the reason, delete the call of waitIfLocked from the method read in
-			// txnproto/optimistic/silo.go. With --defaults 0.7.0 --requests 3000 --seed 1..3, the ratio falls from 1.26 to 1.04.
+			// txnproto/internal/builtin/optimistic/silo.go. With --defaults 0.7.0 --requests 3000 --seed 1..3, the ratio falls from 1.26 to 1.04.
 			reason: "Under `silo` a read waits while its row is being committed, as in the paper. " +
 				"Under `occ` the read proceeds and later fails validation.",
 		},

@@ -3,13 +3,13 @@ package main
 import (
 	"slices"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
+	"interleave/experiments/calibrate"
+	"interleave/experiments/search"
 	"interleave/reports"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

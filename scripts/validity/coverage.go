@@ -5,10 +5,10 @@ import (
 	"math"
 	"math/rand/v2"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/steady"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/analysis/steady"
 	"interleave/reports/result"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"interleave/reports"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The figures that claims are about.

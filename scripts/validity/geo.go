@@ -10,11 +10,11 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/experiment/search"
-	"interleave/internal/render/caltext"
-	"interleave/reports/draw"
+	"interleave/experiments/search"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/caltext"
+	"interleave/reports/render/draw"
 	"interleave/sim/spec"
 )
 

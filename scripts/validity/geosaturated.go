@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
+	"interleave/experiments/search"
 	"interleave/reports"
+	"interleave/sim/pool"
 )
 
 // scaledDown returns an executor for runs in which a stage is saturated. It simulates a twentieth of the clients on

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/shell"
+	"interleave/reports/analysis/calreport"
 )
 
 // withCostsOfOneCPU returns the cells that had two CPUs, each with the costs of the first cell that had one CPU, the same

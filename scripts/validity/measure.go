@@ -10,9 +10,9 @@ import (
 	"strings"
 	"sync"
 
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

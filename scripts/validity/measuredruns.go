@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/calreport"
 	"interleave/internal/base/atomicfile"
 	"interleave/reports"
+	"interleave/reports/analysis/calreport"
 	"interleave/sim/spec"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // skipRuns gives empty results, for tests of the measurements alone.

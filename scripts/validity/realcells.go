@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/experiment/search"
+	"interleave/experiments/search"
 	"interleave/reports"
 )
 

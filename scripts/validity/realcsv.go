@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
 )
 
 // cellsFile has one row for each cell, as measured and as predicted.

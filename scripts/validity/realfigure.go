@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/reports/draw"
+	"interleave/reports/render/draw"
 )
 
 const (

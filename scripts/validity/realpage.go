@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/render/caltext"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/caltext"
 )
 
 // The errors beyond which a cell is listed as a miss.

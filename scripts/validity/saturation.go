@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/search"
+	"interleave/experiments/calibrate"
+	"interleave/experiments/search"
 )
 
 var (

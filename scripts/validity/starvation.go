@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/experiment/search"
+	"interleave/experiments/search"
 	"interleave/reports"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
 )
 
 const starvationCellsFile = "docs/evidence/starvation.csv"

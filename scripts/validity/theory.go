@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/reports"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The runs of the queueing laws have a processor that serves an operation in 100 ms on

@@ -6,10 +6,10 @@ import (
 	"cmp"
 	"testing"
 
-	"interleave/internal/experiment/fuzzer"
-	"interleave/internal/experiment/pool"
+	"interleave/internal/kernel/rng"
 	"interleave/sim"
-	"interleave/sim/rng"
+	"interleave/sim/fuzz/fuzzer"
+	"interleave/sim/pool"
 )
 
 // Options selects the cases. The zero value is usable.

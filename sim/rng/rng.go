@@ -1,95 +1,62 @@
-// Package rng provides all randomness of a run: named streams, distributions of durations and choosers of
-// keys.
+// Package rng has the randomness that workloads, protocols and policies may use. Its results are the same on every
+// processor, which is not true of package math.
 //
-// A run has one root seed. Each consumer has its own stream, derived from that seed and the consumer's
-// name, so an extra draw by one consumer never changes the numbers of another. A value that must not
-// depend on the order of draws, such as the latency of a message, is derived from a hash of its identity;
-// see Hash and Dist.At.
-//
-// Results are bit-identical on every processor. The package uses integer arithmetic where possible. It has
-// its own elementary functions, because those of package math are implemented differently on different
-// processors. It also converts each product to float64 explicitly before adding it, which the language
-// defines as preventing a fused multiply-add.
+// A run has one [Seed]. Each consumer derives its own [Stream] from that seed and a name, so that its draws never change
+// the numbers of another.
 package rng
 
-import "math/bits"
+import "interleave/internal/kernel/rng"
 
-// Seed is the root seed of a run.
-type Seed uint64
-
-// Stream returns the stream named name, for example "client/17/keys".
-func (s Seed) Stream(name string) *Stream {
-	st := StreamOf(s.Key(name), 0)
-	return &st
-}
-
-// Key returns the 64-bit key named name under s, for use with Hash and StreamOf.
-func (s Seed) Key(name string) uint64 {
-	h := uint64(14695981039346656037) // FNV-1a
-	for i := range len(name) {
-		h = (h ^ uint64(name[i])) * 1099511628211
-	}
-	return Hash(uint64(s), h)
-}
-
-// StreamOf returns stream number n of the family identified by key. It suits a consumer with many
-// short-lived streams, such as one for each arrival of an open loop, because it needs no name for each.
-func StreamOf(key, n uint64) Stream {
-	state := Hash(key, n)
-	return Stream{state: state, gamma: oddGamma(state ^ golden)}
-}
-
-// golden is 2^64 divided by the golden ratio, made odd.
-const golden = 0x9e3779b97f4a7c15
-
-// Stream is one consumer's sequence of random numbers.
+// Seed is the root seed of a run. It is an integer type with these methods:
 //
-// The generator is SplitMix64, from Steele, Lea and Flood, "Fast splittable pseudorandom number
-// generators" (OOPSLA 2014): a Weyl sequence whose terms go through Stafford's mixer 13. As in the paper,
-// each stream has its own increment, so streams are not segments of one cycle and cannot overlap.
-type Stream struct{ state, gamma uint64 }
+//	func (s Seed) Stream(name string) *Stream // the stream of one consumer
+//	func (s Seed) Key(name string) uint64     // a key for Hash and StreamOf
+type Seed = rng.Seed
 
-// Uint64 returns 64 random bits.
-func (s *Stream) Uint64() uint64 {
-	s.state += s.gamma
-	return mix(s.state)
-}
-
-// Float64 returns a number in [0, 1), a multiple of 2^-53.
-func (s *Stream) Float64() float64 { return float64(s.Uint64()>>11) / (1 << 53) }
-
-// Uint64n returns a number in [0, n), without bias. REQUIRES: n > 0.
+// Stream is one consumer's sequence of random numbers. It has these methods:
 //
-// It multiplies instead of dividing (Lemire, "Fast random integer generation in
-// an interval", 2019): a division is needed only when the low word of the
-// product falls below n.
-func (s *Stream) Uint64n(n uint64) uint64 {
-	hi, lo := bits.Mul64(s.Uint64(), n)
-	if lo < n {
-		for reject := -n % n; lo < reject; {
-			hi, lo = bits.Mul64(s.Uint64(), n)
-		}
-	}
-	return hi
+//	func (s *Stream) Uint64() uint64
+//	func (s *Stream) Uint64n(n uint64) uint64 // in [0, n), for n > 0
+//	func (s *Stream) Float64() float64        // in [0, 1)
+type Stream = rng.Stream
+
+// StreamOf returns stream number n of the family that key identifies. It suits many short-lived streams, such as one for
+// each row, because they need no names.
+func StreamOf(key, n uint64) Stream { return rng.StreamOf(key, n) }
+
+// Hash combines two words into 64 uniformly distributed bits. Use it for a value that must not depend on the order of draws.
+func Hash(a, b uint64) uint64 { return rng.Hash(a, b) }
+
+// Dist is a distribution of durations. The zero Dist is the constant 0. Its main methods are:
+//
+//	func (d *Dist) Draw(s *Stream) time.Duration
+//	func (d *Dist) At(u uint64) time.Duration // the value for 64 random bits
+//	func (d Dist) Mean() time.Duration
+type Dist = rng.Dist
+
+// ParseDist reads a distribution as a setting spells it, such as "2ms", "exp:1ms" or "lognormal:1ms,0.5".
+func ParseDist(s string) (Dist, error) { return rng.ParseDist(s) }
+
+// Chooser draws keys, some more often than others. Consumers may share one. Its main methods are:
+//
+//	N() uint64             // the number of keys
+//	Next(s *Stream) uint64 // a key in [0, N)
+type Chooser = rng.Chooser
+
+// NewChooser returns a chooser of n keys. The name and the parameters, such as "zipfian" and "theta", are those of
+// --distribution. A parameter that params lacks has its default.
+func NewChooser(name string, n uint64, params map[string]float64) (Chooser, error) {
+	return rng.NewChooser(name, n, params)
 }
 
-// oddGamma derives a stream's increment from z. The increment is odd, and has enough transitions between
-// adjacent bits that its Weyl sequence is not too regular.
-func oddGamma(z uint64) uint64 {
-	z = mix(z) | 1
-	if bits.OnesCount64(z^z>>1) < 24 {
-		z ^= 0xaaaaaaaaaaaaaaaa
-	}
-	return z
-}
+// Distinct draws the keys of one transaction without replacement. The zero Distinct is ready for use. Its main method
+// appends k different keys to dst:
+//
+//	func (d *Distinct) Draw(dst []uint64, c Chooser, s *Stream, k int) ([]uint64, error)
+type Distinct = rng.Distinct
 
-func mix(x uint64) uint64 {
-	x ^= x >> 30
-	x *= 0xbf58476d1ce4e5b9
-	x ^= x >> 27
-	x *= 0x94d049bb133111eb
-	return x ^ x>>31
-}
+// Exp returns e to the power of x.
+func Exp(x float64) float64 { return rng.Exp(x) }
 
-// Hash combines two words into a hash, all of whose bits are uniformly distributed.
-func Hash(a, b uint64) uint64 { return mix(mix(a+golden) ^ (b * 0xd6e8feb86659fd93)) }
+// Ln returns the natural logarithm of x, which must be positive.
+func Ln(x float64) float64 { return rng.Ln(x) }

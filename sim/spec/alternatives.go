@@ -11,15 +11,15 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
-	"interleave/internal/base/quantity"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/policies"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
-	"interleave/sim/netsim"
+	"interleave/sim/spec/quantity"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
+	"interleave/txnproto/engine/policies"
 )
 
 // This file has the plausible alternatives to a run's settings, which simulate sensitivity tries. A setting

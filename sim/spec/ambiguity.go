@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/quantity"
+	"interleave/sim/spec/quantity"
 )
 
 // A comma separates the values of a sweep, but users also write it as a thousands separator (1,000) or a decimal

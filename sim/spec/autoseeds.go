@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/message"
+	"interleave/reports/analysis/rank"
 )
 
 const seedName, autoSeeds = "seed", "auto"

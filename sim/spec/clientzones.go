@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/zones"
-	"interleave/sim/netsim"
+	"interleave/internal/kernel/netsim"
 )
 
 // In client-zones, dc:2 can be the zone dc-2, or the zone dc with a weight of 2. Only the network can tell, so the

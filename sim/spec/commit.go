@@ -3,12 +3,12 @@ package spec
 import (
 	"slices"
 
-	"interleave/internal/engine/commitpath"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/commit/coordinatorlog"
 	"interleave/txnproto/commit/twophase"
+	"interleave/txnproto/engine/commitpath"
 )
 
 // commitNames returns the values of the setting commit.

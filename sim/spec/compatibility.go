@@ -10,12 +10,12 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/commitwire"
-	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/execmode"
 	"interleave/workloads/pgbench"
 )
 

@@ -8,7 +8,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"interleave/nodes"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/client"
 )
 
 // This file has the values that are derived from a run's settings.

@@ -7,8 +7,8 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/fault"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto/commit"
 )
 

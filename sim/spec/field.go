@@ -12,7 +12,7 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // FieldKind is the type of a setting's value.

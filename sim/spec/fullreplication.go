@@ -12,7 +12,7 @@ import (
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/txnproto/commit"
 	"interleave/workloads/pgbench"
 )

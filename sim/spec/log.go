@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/sim/station"
+	"interleave/internal/kernel/station"
 )
 
 // This file has the settings of how a shard's log is written and sent.

@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
-	"interleave/internal/render/chartkind"
+	"interleave/reports/render/chartkind"
 )
 
 // metadataFields returns the settings that describe the experiment as a whole, which a Run does not store. Of

@@ -10,8 +10,8 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/engine/policies"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/policies"
 )
 
 // A migration turns a stored spec or link into one of this release, in two steps. While the text is read, the parser

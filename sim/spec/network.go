@@ -16,8 +16,8 @@ import (
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
 )
 
 // The setting network never holds a file name. The file is read when it is named, and its matrix

@@ -9,8 +9,8 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
-	"interleave/internal/base/quantity"
 	"interleave/internal/base/registry"
+	"interleave/sim/spec/quantity"
 )
 
 // notes collects the warnings about a spec.

@@ -10,9 +10,9 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
-	"interleave/internal/engine/policies"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 	"interleave/workloads"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/peakload"
 	"interleave/internal/base/message"
 	"interleave/internal/base/settingtable"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/peakload"
 	"interleave/reports/result"
 )
 

@@ -14,9 +14,9 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/phases"
 	"interleave/txnproto"
 	"interleave/workloads"
+	"interleave/workloads/phases"
 )
 
 // Phase is a period of a run.

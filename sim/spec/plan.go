@@ -1,6 +1,6 @@
 package spec
 
-import "interleave/internal/analysis/steady"
+import "interleave/reports/analysis/steady"
 
 // PlanOf returns what the settings of r say about its length. The caller must clear Drifts unless the workload drifts.
 func PlanOf(r *Run) steady.Plan {

@@ -10,9 +10,9 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/policies"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/policies"
 	"interleave/txnproto/policy"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/protofile"
-	"interleave/internal/engine/clienthook"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 	"interleave/workloads/pgbench"
 )
 

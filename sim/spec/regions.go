@@ -8,8 +8,8 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
-	"interleave/sim/netsim"
 	"interleave/txnproto"
 	"interleave/workloads"
 )

@@ -9,10 +9,10 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/protofile"
-	"interleave/internal/engine/policies"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 	"interleave/workloads"
 )
 

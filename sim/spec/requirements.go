@@ -5,12 +5,12 @@ import (
 
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
 )
 
 // requirement is a requirement in the table of settings, with its test.

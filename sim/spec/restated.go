@@ -10,8 +10,8 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/engine/policies"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 )
 
 // withoutRestated returns the flags that change a testbed's configuration. The others only restate a value that the

@@ -11,9 +11,9 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
-	"interleave/internal/engine/policies"
-	"interleave/internal/render/namedrows"
+	"interleave/reports/render/namedrows"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 	"interleave/workloads/pgbench"
 )
 

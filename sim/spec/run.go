@@ -4,10 +4,10 @@ import (
 	"maps"
 	"time"
 
-	"interleave/internal/engine/policies"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/policies"
 )
 
 // Run holds everything that one simulation depends on, and the paths of its output files. Runs that

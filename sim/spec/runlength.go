@@ -1,6 +1,6 @@
 package spec
 
-import "interleave/internal/analysis/steady"
+import "interleave/reports/analysis/steady"
 
 const (
 	runLengthName = "run-length"

@@ -35,7 +35,7 @@ import (
 	"sync"
 
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/testbed"
+	"interleave/sim/spec/testbed"
 )
 
 // Spec holds all settings of one comparison. Settings with several values are swept: there is one

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/pgbench"
+	"interleave/workloads/sql/sqltext"
 )
 
 // setSQL assigns the names of SQL files, and embeds their contents in the spec, so that a run can be

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/analysis/metric"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 )
 

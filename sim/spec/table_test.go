@@ -8,8 +8,8 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/internal/engine/clienthook"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/clienthook"
 )
 
 func TestEveryRowIsBound(t *testing.T) {

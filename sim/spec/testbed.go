@@ -6,7 +6,7 @@ import (
 	"maps"
 
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/testbed"
+	"interleave/sim/spec/testbed"
 )
 
 // IgnoredTestbedSettings names the macros or XML elements of a loaded testbed configuration that had no effect,

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/testbed"
+	"interleave/sim/spec/testbed"
 )
 
 // A cell is one combination of the swept values other than the seed, with its own conversion of a testbed's configuration.

@@ -6,7 +6,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // Timeouts are the failure detection parameters of a run, with defaults applied.

@@ -7,13 +7,13 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/dedicated"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/phases"
 	"interleave/nodes"
+	"interleave/sim/internal/dedicated"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/execmode"
 	"interleave/workloads"
+	"interleave/workloads/phases"
 )
 
 // minRate is one arrival in slightly more than eleven virtual days. It keeps the mean interarrival

@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/base/vary"
-	"interleave/internal/engine/policies"
+	"interleave/txnproto/engine/policies"
 )
 
 // Vary returns the run that s would have in place of its run r if the changes were given too. Defaults that

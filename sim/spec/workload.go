@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"

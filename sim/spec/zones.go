@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
-	"interleave/sim/netsim"
+	"interleave/internal/kernel/netsim"
 )
 
 // byNode is the value of the setting leaders that places leaders by node number and ignores zones. A

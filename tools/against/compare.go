@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 )
 
 // comparison is a script to compare.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 )
 
 // database opens the one at source, or a new file where the system has no server. done closes it.

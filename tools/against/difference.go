@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 )
 
 // difference is the first point at which the simulator departs from the server.

@@ -12,9 +12,9 @@ import (
 	"sync"
 	"time"
 
-	"interleave/internal/course/labs"
+	"interleave/course/labs"
+	"interleave/internal/kernel/rng"
 	"interleave/sim"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads/pgbench"

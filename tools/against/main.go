@@ -30,7 +30,7 @@
 // For a directory, the outcomes of the lab's run cases are compared. The lab anomalies has session scripts instead, so
 // compare it once for each isolation level:
 //
-//	scripts/against postgres -param default_transaction_isolation=serializable internal/course/labs/anomalies/*.sql
+//	scripts/against postgres -param default_transaction_isolation=serializable course/labs/anomalies/*.sql
 package main
 
 import (

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	here "interleave/workloads/sql"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 )
 
 // schedule is a schema with its rows, and one interleaving of statements.

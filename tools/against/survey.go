@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	here "interleave/workloads/sql"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 )
 
 func TestGeneratedSchedules(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	"interleave/txnproto"
 	here "interleave/workloads/sql"
 )

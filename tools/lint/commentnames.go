@@ -7,7 +7,7 @@ import (
 )
 
 // narrated are the packages whose comments lead a reader through the code by name.
-var narrated = []string{"nodes", "nodes/internal/host", "sim", clients, isolationChecker, "txnproto/wire"}
+var narrated = []string{"nodes", "nodes/internal/host", "sim", clients, isolationChecker, "txnproto/engine/wire"}
 
 // memberName matches a name such as attempt.advance that is not the end of a path or of a longer name.
 var memberName = regexp.MustCompile(`(?:^|[^\w./])(\w+)\.(\w+)`)

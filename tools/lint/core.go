@@ -31,7 +31,7 @@ func coreFiles(m *Module) func(yield func(*Package, *File) bool) {
 }
 
 const (
-	useStreams = "draw from a named stream of sim/rng"
+	useStreams = "draw from a named stream of internal/kernel/rng"
 	useLoop    = "schedule an event on the loop"
 	useCaller  = "pass the data as an argument; files and sockets are opened by sim or the command"
 	useEvents  = "use a state machine on the event loop, which is single-threaded"
@@ -42,7 +42,7 @@ const (
 var bannedImports = map[string]string{
 	"math/rand":    useStreams,
 	"crypto/rand":  useStreams,
-	"hash/maphash": "hash with sim/rng's Hash: maphash is seeded anew in every process",
+	"hash/maphash": "hash with internal/kernel/rng's Hash: maphash is seeded anew in every process",
 	"os":           useCaller,
 	"net":          useCaller,
 	"io":           useCaller,
@@ -60,30 +60,29 @@ var bannedImports = map[string]string{
 // it is banned or foreign. A file prefix and an import path; both stand for
 // what is below them.
 var allowedImports = []struct{ file, importPath, why string }{
-	{"reports/", "io", "tables are written to an io.Writer"},
-	{"internal/render/", "io", "text and charts are written to an io.Writer"},
-	{"internal/course/", "io", "reports are written to an io.Writer"},
-	{"internal/course/", "golang.org/x/text", "Unicode normalization of the names of sessions"},
+	{"reports/", "io", "tables, charts and JSON are written to an io.Writer"},
+	{"sim/stepwise/", "io", "reports are written to an io.Writer"},
+	{"txnproto/schedule/", "io", "reports are written to an io.Writer"},
+	{"course/", "io", "reports are written to an io.Writer"},
+	{"course/", "golang.org/x/text", "Unicode normalization of the names of sessions"},
 	{"reports/", "bufio", "tables are written to an io.Writer"},
-	{"internal/analysis/calreport/", "io", "JSON is written to an io.Writer"},
-	{"internal/analysis/sensreport/", "io", "JSON is written to an io.Writer"},
-	{"internal/analysis/tunereport/", "io", "JSON is written to an io.Writer"},
-	{"internal/analysis/collect/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
+	{"reports/analysis/collect/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
 	{"reports/", "gonum.org/v1", "statistics and plots"},
-	{"reports/figures/", "codeberg.org/go-pdf/fpdf", "figures as PDF"},
-	{"reports/figures/", "codeberg.org/go-fonts/liberation", "the font in them"},
-	{"reports/figures/", "golang.org/x/image/font/sfnt", "which glyphs the font has"},
-	{"internal/sql/value/", "golang.org/x/text", "accent-insensitive collations"},
+	{"reports/render/figures/", "codeberg.org/go-pdf/fpdf", "figures as PDF"},
+	{"reports/render/figures/", "codeberg.org/go-fonts/liberation", "the font in them"},
+	{"reports/render/figures/", "golang.org/x/image/font/sfnt", "which glyphs the font has"},
+	{"workloads/sql/internal/value/", "golang.org/x/text", "accent-insensitive collations"},
 	{"reports/", "golang.org/x/text", "Unicode normalization and case folding of names"},
-	{"reports/", "github.com/jedib0t/go-pretty", "tables"},
 	{"txnproto/history/", "io", "histories are read and written"},
 	{"txnproto/history/", "bufio", "histories are read and written"},
 	{"workloads/ycsb", "os", "YCSB property files are read"},
 	{"workloads/ycsb", "io", "YCSB property files are read"},
 	{"workloads/ycsb", "bufio", "YCSB property files are read"},
-	{"internal/sql/", "github.com/pgplex/pgparser", "PostgreSQL's grammar"},
-	{"internal/sql/rowstore/", "github.com/tidwall/btree", "index labels in key order"},
-	{"sim/event/", "runtime/debug", "a panic in a handler carries its stack"},
+	{"workloads/sql/", "github.com/pgplex/pgparser", "PostgreSQL's grammar"},
+	{"workloads/sql/internal/rowstore/", "github.com/tidwall/btree", "index labels in key order"},
+	{"internal/kernel/event/", "runtime/debug", "a panic in a handler carries its stack"},
+	{"txnproto/engine/recording/", "io", "a history is written to an io.Writer"},
+	{"nodes/runevent/", "context", "the recorder of a run ends it by cancelling its context"},
 	{"nodes/", "io", "snapshots are written and read"},
 	{"txnproto/controltest/", "testing", "it runs controllers in tests and is imported by tests only"},
 	{"txnproto/controltest/", "github.com/cockroachdb/datadriven", "it runs controllers in tests and is imported by tests only"},

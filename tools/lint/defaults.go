@@ -17,7 +17,7 @@ const valueMark = "// value:"
 
 // describesSystems is the code that models or measures real systems. Their settings are facts about them, even if
 // they equal the defaults.
-var describesSystems = zone{"txnproto/systems", "examples", "tools/measure"}
+var describesSystems = zone{"txnproto/internal/builtin/systems", "examples", "tools/measure"}
 
 // checkDefaults finds a setting that is given a string literal equal to its default. That is usually a copy of the
 // default, which would not follow a change of the table. Comparisons are not reported, since most test for one

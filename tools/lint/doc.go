@@ -13,8 +13,8 @@
 //
 //	source ── Load ──> Module (syntax, types, texts) ── Check ──> []Finding
 //	                                                     │
-//	   layers · calls · concurrency · floats · map order · defaults · docs
-//	   messages · rendering · public packages · process · skips · text
+//	   layers · independence · paths · calls · concurrency · floats · map order
+//	   defaults · docs · messages · rendering · public packages · process · skips · text
 //
 // Rules that need types look at the non-test files that the present platform
 // builds; skips looks at test files; text looks at every file that is, or is

@@ -7,12 +7,14 @@ import (
 	"strings"
 )
 
-var (
-	// timed is the code whose times can move a result, besides package sim itself. untimed has its test suites, and the
-	// parser of schedules.
-	timed   = zone{"sim/netsim", "sim/station", "sim/clock", "nodes", "txnproto", "internal/engine", "workloads", "internal/sql/exec"}
-	untimed = zone{"txnproto/conformance", "txnproto/commit/conformance", "txnproto/controltest", "txnproto/internal/mockhost"}
-)
+// timed is the code whose times can move a result, besides package sim itself. It leaves out test suites, parsers and the
+// limits on child processes.
+var timed = zone{
+	"internal/kernel", "!internal/kernel/event", "!internal/kernel/rng", "!internal/kernel/vtime", "nodes", "sim/internal/dedicated",
+	"workloads", "!workloads/sql/internal", "workloads/sql/internal/exec",
+	"txnproto", "!txnproto/conformance", "!" + commitSuite, "!txnproto/controltest", "!txnproto/internal/mockhost",
+	"!txnproto/schedule", "!" + fileProtocols, "!" + dataChecker,
+}
 
 // fixedDurations lists the declarations that may use a unit of time, as PACKAGE.NAME. docs/reference/cluster.md has
 // those that users need to know.
@@ -41,7 +43,7 @@ func checkDurations(m *Module) []Finding {
 	}
 	var out []Finding
 	for _, p := range m.Packages {
-		if p.Dir != "sim" && !timed.holds(p.Dir) || untimed.holds(p.Dir) {
+		if p.Dir != "sim" && !timed.holds(p.Dir) {
 			continue
 		}
 		for _, f := range p.Files {

@@ -10,13 +10,13 @@ import (
 var modeFlags = []string{"Declares", "Sequenced", "Exposes"}
 
 // readsModeFlags are the packages that may test them: their interpreter, and the protocols and
-// test suites under txnproto. The client is excluded below.
-var readsModeFlags = zone{"internal/engine/execmode", "txnproto"}
+// test suites under txnproto.
+var readsModeFlags = zone{"txnproto", "!" + engine, "txnproto/engine/execmode", "!" + fileProtocols, "!" + dataChecker}
 
 func checkExecMode(m *Module) []Finding {
 	var out []Finding
 	for _, p := range m.Packages {
-		if readsModeFlags.holds(p.Dir) && p.Dir != clients {
+		if readsModeFlags.holds(p.Dir) {
 			continue
 		}
 		for _, f := range p.Files {

@@ -142,7 +142,7 @@ func checkMath(m *Module) []Finding {
 				}
 				fn, ok := p.Info.Uses[id].(*types.Func)
 				if ok && fn.Pkg() != nil && fn.Pkg().Path() == "math" && !exactMath[fn.Name()] {
-					out = append(out, m.at(id.Pos(), "math."+fn.Name()+" differs between processors", "use sim/rng's own, integers, or a table built once"))
+					out = append(out, m.at(id.Pos(), "math."+fn.Name()+" differs between processors", "use internal/kernel/rng's own, integers, or a table built once"))
 				}
 				return true
 			})

@@ -2,37 +2,132 @@ package lint
 
 import (
 	"go/ast"
+	"go/types"
 	"slices"
 	"strings"
 )
 
 // realCluster checks the simulator, and so must not use the code that decides the timing of a simulation.
-const realCluster = "internal/realcluster"
+const realCluster = "experiments/realcluster"
 
-// sharedWithCluster are the packages above the base layer that it may import.
+var (
+	// basics are the packages that decide nothing about a transaction.
+	basics  = zone{"internal/base", "internal/kernel/event", "internal/kernel/rng"}
+	devices = zone{"internal/kernel/clock", "internal/kernel/netsim", "internal/kernel/station", "internal/kernel/vtime"}
+
+	protocols = zone{builtin, "txnproto/protocols", "txnproto/broken", "txnproto/locking/locktable", "txnproto/deterministic/replica"}
+	// commitProtocols and referenceProtocols are written as another module would write them.
+	commitProtocols    = zone{"txnproto/commit/calvin", "txnproto/commit/coordinatorlog", "txnproto/commit/parallel", "txnproto/commit/twophase"}
+	referenceProtocols = zone{
+		builtin + "/aria", builtin + "/bamboo", builtin + "/deterministic/detock", builtin + "/deterministic/slog",
+		builtin + "/maat", builtin + "/none", builtin + "/polaris",
+	}
+)
+
+// sharedWithCluster are the packages that the real cluster may import, besides its own and the basics.
 var sharedWithCluster = []string{
-	"txnproto", "workloads", clients, "txnproto/policy", "internal/engine/policies", // what the user supplies
-	"internal/engine/commitpath", "internal/engine/execmode", "internal/engine/clienthook", // what their declarations mean
-	"internal/engine/storage", "internal/engine/codec",
-	isolationChecker, "internal/check/audit", "internal/analysis/checklist",
-	"reports/result", "internal/analysis/collect", "internal/analysis/runset", "internal/analysis/backlog",
+	"txnproto", "workloads", clients, "txnproto/policy", "txnproto/engine/policies", // what the user supplies
+	"txnproto/engine/commitpath", "txnproto/engine/execmode", "txnproto/engine/clienthook", // what their declarations mean
+	"nodes/storage", "nodes/storage/codec",
+	isolationChecker, dataChecker, "reports/analysis/checklist",
+	"reports/result", "reports/analysis/collect", "reports/analysis/runset", "reports/analysis/backlog",
 }
 
 // sharedClientNames are all that it may use of the simulated clients: the records of the statistics, the retry policy,
 // and the rules of which locks a program needs.
 var sharedClientNames = strings.Fields("AttemptRecord RequestRecord Ending EndCommitted EndRolledBack EndGivenUp Retry Growth LockSet ShardLock")
 
-// checkSharedNames finds the other names of the simulated clients in a file of the real cluster.
-func checkSharedNames(m *Module, p *Package, f *File) (out []Finding) {
-	for node := range ast.Preorder(f.AST) {
-		id, _ := node.(*ast.Ident)
-		used := p.Info.Uses[id]
-		if used == nil || used.Pkg() == nil || used.Pkg().Path() != m.Path+"/"+clients {
+// faces maps a package of the kernel to the public one that exports a part of it.
+var faces = map[string]string{"internal/kernel/event": "sim/event", "internal/kernel/rng": "sim/rng"}
+
+// againstIndependence says why from must not depend on to, although the layers may allow it, or returns "".
+func againstIndependence(from, to string) string {
+	switch {
+	case under(from, isolationChecker) && !basics.holds(to) && !under(to, isolationChecker):
+		return "the isolation checker must stay independent: it may import only utilities, virtual time and randomness"
+	case under(from, dataChecker) && !basics.holds(to) && to != "txnproto":
+		return "the data and cost checks must stay independent: they may import only txnproto, utilities, virtual time and randomness"
+	case under(from, realCluster) && !basics.holds(to) && !under(to, realCluster) && !slices.Contains(sharedWithCluster, to):
+		return "the real cluster must stay independent of the engine: it may import only controllers, workloads, row storage, checkers and statistics"
+	case writtenAsExtension(from) && !openToExtensions(to):
+		return "this protocol may use only what one in another module can: no internal package, and not the engine"
+	case protocols.holds(from) && (to == clients || to == isolationChecker || to == dataChecker):
+		return "a protocol knows neither the clients nor the checkers"
+	case (zone{engine, "nodes", "workloads"}).holds(from) && protocols.holds(to):
+		return "the engine and the workloads name no particular protocol"
+	case (zone{"nodes", "workloads"}).holds(from) && (to == clients || to == isolationChecker):
+		return "nodes and workloads know neither the clients nor the isolation checker"
+	case devices.holds(from) && devices.holds(to):
+		return "the devices do not depend on each other"
+	case (analysis.holds(from) || from == "reports/result") && (renderers.holds(to) || to == "reports"):
+		return "results and their analysis do not depend on their rendering"
+	default:
+		return ""
+	}
+}
+
+func writtenAsExtension(dir string) bool {
+	return commitProtocols.holds(dir) || referenceProtocols.holds(dir)
+}
+
+// openToExtensions reports whether a protocol in another module would import dir, or its face.
+func openToExtensions(dir string) bool {
+	if faces[dir] != "" {
+		return true
+	}
+	public := zone{
+		"txnproto", "!txnproto/internal", "!" + engine, "txnproto/engine/wire",
+		"!" + isolationChecker, "!" + dataChecker, "!" + fileProtocols, "!txnproto/indexop",
+	}
+	return public.holds(dir)
+}
+
+func checkIndependence(m *Module) []Finding {
+	out := checkImports(m, againstIndependence)
+	exported := faceNames(m)
+	for _, p := range m.Packages {
+		if !under(p.Dir, realCluster) && !writtenAsExtension(p.Dir) {
 			continue
 		}
-		if used.Parent() == used.Pkg().Scope() && !slices.Contains(sharedClientNames, id.Name) {
-			out = append(out, m.at(id.Pos(), "the real cluster uses client."+id.Name, "implement it independently of the simulated clients"))
+		for _, f := range p.Files {
+			for node := range ast.Preorder(f.AST) {
+				id, _ := node.(*ast.Ident)
+				dir := declaringDir(m, p.Info.Uses[id])
+				switch face := faces[dir]; {
+				case under(p.Dir, realCluster) && dir == clients && !slices.Contains(sharedClientNames, id.Name):
+					out = append(out, m.at(id.Pos(), "the real cluster uses client."+id.Name, "implement it independently of the simulated clients"))
+				case writtenAsExtension(p.Dir) && face != "" && !exported[face+"."+id.Name]:
+					out = append(out, m.at(id.Pos(), "another module cannot use "+id.Name+" of "+dir, "export it from "+face))
+				}
+			}
 		}
 	}
 	return out
+}
+
+// declaringDir returns the directory of the package that declares o at its top level, if that is in the module, or else "".
+func declaringDir(m *Module, o types.Object) string {
+	if o == nil || o.Pkg() == nil || o.Parent() != o.Pkg().Scope() {
+		return ""
+	}
+	if dir, own := m.within(o.Pkg().Path()); own {
+		return dir
+	}
+	return ""
+}
+
+// faceNames returns what the faces declare, as DIRECTORY.NAME.
+func faceNames(m *Module) map[string]bool {
+	names := map[string]bool{}
+	for _, p := range m.Packages {
+		if faces["internal/kernel/"+strings.TrimPrefix(p.Dir, "sim/")] != p.Dir {
+			continue
+		}
+		for _, o := range p.Info.Defs { // order: into a set
+			if declaringDir(m, o) != "" {
+				names[p.Dir+"."+o.Name()] = true
+			}
+		}
+	}
+	return names
 }

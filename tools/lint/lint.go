@@ -31,7 +31,9 @@ type Rule struct {
 func Rules() []Rule {
 	return []Rule{
 		{"compile", "every package type-checks, so that the other rules see all of it", checkCompile},
-		{"layers", "imports follow the layers, and the history checker imports no protocol", checkLayers},
+		{"layers", "a top-level folder imports only those below it", checkLayers},
+		{"independence", "checkers, protocols, the engine and the real cluster do not depend on what they must not know", checkIndependence},
+		{"stale-path", "a path of the module that stands in a string exists", checkPaths},
 		{"core-import", "the deterministic core imports no clock, randomness, I/O or foreign code", checkCoreImports},
 		{"core-call", "the deterministic core reads no clock and starts no coroutine", checkCoreCalls},
 		{"core-concurrency", "the deterministic core has no goroutine and no channel", checkConcurrency},

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -44,7 +45,8 @@ func TestBadSources(t *testing.T) {
 				if len(d.CmdArgs) != 2 {
 					d.Fatalf(t, "want FROM TO")
 				}
-				why := mayImport(d.CmdArgs[0].Key, d.CmdArgs[1].Key)
+				from, to := d.CmdArgs[0].Key, d.CmdArgs[1].Key
+				why := cmp.Or(againstLayers(from, to), againstIndependence(from, to))
 				if why == "" {
 					return "yes\n"
 				}

@@ -20,18 +20,18 @@ const (
 // as part of a command.
 var commandLineText = zone{
 	// These write commands.
-	"cmd/internal/weblink", "internal/analysis/runset/command.go", "internal/experiment/tune/report.go", "sim/spec/command.go",
+	"cmd/internal/weblink", "reports/analysis/runset/command.go", "experiments/tune/report.go", "sim/spec/command.go",
 	// These write the terminal's reports. The web UI shows summary.Narrate instead, and a schedule's report verbatim.
-	"internal/course/run/exercise", "internal/render/changes", "internal/render/details", "internal/render/suggest", "reports/timeline",
-	"internal/render/summary/faults.go", "internal/render/summary/fixes.go", "internal/render/summary/grid.go", "internal/render/summary/limits.go",
-	"internal/render/summary/screen.go", "internal/render/summary/starvation.go", "internal/render/summary/table.go",
+	"course/exercise", "reports/render/changes", "reports/internal/details", "reports/render/suggest", "reports/timeline",
+	"reports/render/summary/faults.go", "reports/render/summary/fixes.go", "reports/render/summary/grid.go", "reports/render/summary/limits.go",
+	"reports/render/summary/screen.go", "reports/render/summary/starvation.go", "reports/render/summary/table.go",
 	// These answer simulate schedule. The web UI calls course.Input.Run instead.
-	"internal/course/request.go", "internal/course/solve.go", "internal/course/solvesql.go",
-	"internal/course/render/diagrams.go", "internal/course/render/render.go", "internal/course/render/sessions.go",
+	"course/request.go", "course/solve.go", "course/solvesql.go",
+	"course/render/diagrams.go", "course/render/render.go", "course/render/sessions.go",
 	// These document flags, metrics and columns for the command line's help.
 	"internal/base/names/synonyms.go", "reports/result/fields.go", "reports/result/metrics.go",
 	// These concern files that the web UI cannot read or write.
-	"internal/base/note/decode.go", "internal/experiment/pool/pool.go", "internal/experiment/store", "workloads/ycsbfile.go", "workloads/ycsbignored.go",
+	"internal/base/note/decode.go", "sim/pool/pool.go", "sim/pool/store", "workloads/ycsbfile.go", "workloads/ycsbignored.go",
 }
 
 // literalFlag matches a flag in a sentence. A flag in a quoted command does not count.
@@ -116,7 +116,7 @@ var textReaders = zone{
 	"internal/base/input/yamlfile",    // the errors of the YAML library
 	"internal/base/message/errors.go", // the text of fmt.Errorf around a wrapped error
 	"internal/base/note/decode.go",    // the notes of older results and of other modules
-	"internal/render/label/runs.go",   // the explanation of a verdict, which older results begin with its name
+	"reports/render/label/runs.go",    // the explanation of a verdict, which older results begin with its name
 	"sim/spec/notes.go",               // the errors of other modules' workloads
 	"tools",                           // the errors of real servers
 }

@@ -9,7 +9,7 @@ var processOwners = zone{
 }
 
 // shuffleFile has Bubble.Shuffle, which a test calls in order to change GOMAXPROCS.
-const shuffleFile = "sim/vtime/shuffle.go"
+const shuffleFile = "internal/kernel/vtime/shuffle.go"
 
 // processCalls are the functions that affect the whole process.
 var processCalls = map[string]bool{

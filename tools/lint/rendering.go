@@ -11,10 +11,13 @@ import (
 // The analysis decides, and a renderer puts the decision into words. If either does the other's work, two outputs can
 // disagree about the same run.
 var (
-	analysis  = zone{"internal/analysis"}
-	renderers = zone{"internal/render"}
+	analysis  = zone{"reports/analysis", "sim/internal/diagnosis"}
+	renderers = zone{"reports/render", "reports/internal"}
 	// geometry has the renderers whose numbers are coordinates and colours.
-	geometry = zone{"internal/render/diagram", "internal/render/sequence", "internal/render/seriesstyle", "internal/render/svgtext"}
+	geometry = zone{
+		"reports/internal/diagram", "reports/render/charts", "reports/render/draw", "reports/render/figures", "reports/render/schedulesvg",
+		"reports/render/sequence", "reports/render/seriesstyle", "reports/render/svgtext",
+	}
 )
 
 // checkRenderThresholds finds the order comparisons of a float with a constant. The constants 0 and 1 are allowed, because
@@ -24,7 +27,7 @@ func checkRenderThresholds(m *Module) (out []Finding) {
 		e, ok := n.(*ast.BinaryExpr)
 		ordered := ok && slices.Contains([]token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ}, e.Op)
 		if ordered && (floatExpr(p, e.X) && isThreshold(p, e.Y) || floatExpr(p, e.Y) && isThreshold(p, e.X)) {
-			out = append(out, m.at(e.Pos(), "a renderer tests "+types.ExprString(e), "decide it under internal/analysis"))
+			out = append(out, m.at(e.Pos(), "a renderer tests "+types.ExprString(e), "decide it under reports/analysis"))
 		}
 		return !geometry.holds(p.Dir)
 	})
@@ -41,7 +44,7 @@ var significanceTests = []string{"Beats", "Differs", "Negligible", "Versus"}
 
 func checkRenderRanking(m *Module) (out []Finding) {
 	inspectZone(m, renderers, func(p *Package, n ast.Node) bool {
-		if name := functionOf(m.Path+"/internal/analysis/rank", p, n); slices.Contains(significanceTests, name) {
+		if name := functionOf(m.Path+"/reports/analysis/rank", p, n); slices.Contains(significanceTests, name) {
 			out = append(out, m.at(n.Pos(), "a renderer uses rank's "+name, "read the outcome from a value of package rank"))
 		}
 		return true
@@ -58,11 +61,11 @@ func checkAnalysisProse(m *Module) (out []Finding) {
 	errorType := types.Universe.Lookup("error").Type()
 	inspectZone(m, analysis, func(p *Package, n ast.Node) bool {
 		if name := functionOf(m.Path+"/internal/base/units", p, n); name != "" && !slices.Contains(flagValues, name) {
-			out = append(out, m.at(n.Pos(), "the analysis uses units."+name, "return the number, and word it under internal/render"))
+			out = append(out, m.at(n.Pos(), "the analysis uses units."+name, "return the number, and word it under reports/render"))
 		}
 		call, ok := n.(*ast.CallExpr)
 		makesError := ok && p.Info.TypeOf(call) == errorType
-		return !makesError && p.Dir != "internal/analysis/metric"
+		return !makesError && p.Dir != "reports/analysis/metric"
 	})
 	return out
 }

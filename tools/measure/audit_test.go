@@ -6,7 +6,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 	"interleave/workloads"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/analysis/leastsq"
+	"interleave/experiments/calibrate/leastsq"
 	"interleave/sim/spec"
 )
 

@@ -19,7 +19,7 @@ import (
 	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"interleave/internal/realcluster/machine"
+	"interleave/experiments/realcluster/machine"
 )
 
 // network is the proxies in front of a cluster's servers. They delay every byte, and the end of a

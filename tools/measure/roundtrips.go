@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/realcluster/load"
+	"interleave/experiments/realcluster/load"
 	"interleave/sim"
 	"interleave/sim/spec"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 const (

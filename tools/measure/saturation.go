@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/realcluster/machine"
+	"interleave/experiments/realcluster/machine"
 	"interleave/reports"
 	"interleave/sim"
 )

@@ -14,8 +14,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/schedule"
+	"interleave/sim/stepwise"
+	"interleave/txnproto/schedule"
 )
 
 // TestSchedulesOnEtcd compares what simulate schedule shows under etcd with a real cluster: every value that is read,

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -13,9 +13,9 @@ import (
 	"sync"
 	"time"
 
+	"interleave/experiments/realcluster/machine"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
-	"interleave/internal/realcluster/machine"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

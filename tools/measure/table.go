@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/internal/render/caltext"
 	"interleave/reports"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/caltext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // busyMachine is the CPU utilization from which queueing for the shared CPUs distorts a measurement.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"interleave/internal/realcluster/load"
+	"interleave/experiments/realcluster/load"
 	"interleave/txnproto"
 )
 

@@ -6,13 +6,13 @@ import (
 	"sync"
 	"time"
 
-	"interleave/internal/realcluster/load"
-	"interleave/internal/realcluster/machine"
+	"interleave/experiments/realcluster/load"
+	"interleave/experiments/realcluster/machine"
+	"interleave/internal/kernel/event"
 	"interleave/reports"
 	"interleave/reports/result"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // drainLimit is how long the attempts in progress, and the final checks, may take after the window.

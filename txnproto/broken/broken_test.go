@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The protocol primary has the two rounds of Percolator's commit:

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -2,7 +2,7 @@ package commit
 
 import (
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Rows is the kind of message that carries a ReadSet. It costs its receiver the mean of --cpu-commit.

@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Input is a transaction that a client has submitted to an [Executor]. It stands for the program

@@ -1,9 +1,9 @@
 package commit
 
 import (
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Kind is the type of a message. Reports count messages and bytes by it.

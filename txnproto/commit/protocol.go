@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Protocol describes an atomic commit protocol. The fields after New are optional.

@@ -1,7 +1,7 @@
 package commit
 
 import (
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -11,7 +11,7 @@ import (
 	"interleave/sim"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The system registrar is 2pl-nowait under the protocol primary. Before its program runs, an attempt has

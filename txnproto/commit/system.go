@@ -18,7 +18,7 @@ import (
 // Make the system's longest timeout a duration parameter, because the progress check allows for twice the longest
 // of those.
 //
-// The last column names a package in txnproto/systems that uses each feature:
+// The last column names a package in txnproto/internal/builtin/systems that uses each feature:
 //
 //	validation when a log entry is applied        Record.Guards                       etcd, the shortest
 //	a client that coordinates the commit          Driver                              percolator

@@ -10,7 +10,7 @@ import (
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // The system greeter is 2pl-nowait under the protocol primary. Before its program runs, an attempt reads

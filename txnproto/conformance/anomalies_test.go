@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"

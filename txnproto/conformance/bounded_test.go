@@ -3,7 +3,7 @@ package conformance
 import (
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 	"interleave/txnproto/waitlist"
 )

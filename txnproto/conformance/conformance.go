@@ -43,8 +43,8 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 // Leaker is implemented by controllers that can report leaked state.

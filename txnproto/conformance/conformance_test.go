@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/check/property"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	"interleave/txnproto/broken"
+	"interleave/txnproto/conformance/property"
 
 	_ "interleave/txnproto/protocols"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"
 )

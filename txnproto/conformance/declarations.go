@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/protofile"
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/internal/mockhost"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

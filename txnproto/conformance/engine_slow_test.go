@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/check/property"
-	"interleave/internal/experiment/fuzzer"
 	"interleave/sim"
+	"interleave/sim/fuzz/fuzzer"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/internal/mockhost"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
-	"interleave/internal/check/property"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"
 )

@@ -3,8 +3,8 @@ package conformance
 import (
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 // BenchmarkExplorer measures all checks of one protocol, most of whose time is that of the explorer.

@@ -6,8 +6,8 @@ import (
 	"cmp"
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/internal/mockhost"
 )
 

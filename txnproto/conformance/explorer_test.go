@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/check/property"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/internal/mockhost"
 )
 

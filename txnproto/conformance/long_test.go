@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 // TestThePreventedNeverOccursSlow: a hundred thousand random transactions for each

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/userbug"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 )
 
 // panicError is a panic during a check: a bug of the controller, or a breach of its contract with the host.
@@ -73,7 +73,7 @@ func newPanicError(value any) error {
 // isLibrary reports whether a function belongs to code that panics on behalf of its caller.
 func isLibrary(function string) bool {
 	for _, prefix := range []string{
-		"runtime.", "internal/", "slices.", "testing.", "interleave/sim/event.", "interleave/txnproto.",
+		"runtime.", "internal/", "slices.", "testing.", "interleave/internal/kernel/event.", "interleave/txnproto.",
 		"interleave/txnproto/internal/mockhost.", "interleave/txnproto/keymap.", "interleave/txnproto/waitlist.",
 	} {
 		if strings.HasPrefix(function, prefix) {

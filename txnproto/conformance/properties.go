@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/userbug"
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/history"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 func propertyOf(t *testing.T, p *txnproto.Protocol, name string) property.Property {

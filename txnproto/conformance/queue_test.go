@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/check/property"
-	"interleave/internal/engine/calltrace"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/engine/calltrace"
 	"interleave/txnproto/internal/mockhost"
 )
 

@@ -9,8 +9,8 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 // The report fits a terminal of 80 by 24. go test indents it by four columns, and adds four lines.

@@ -9,10 +9,10 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
-	"interleave/internal/check/property"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/schedule"
+	"interleave/sim/stepwise"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/schedule"
 	"interleave/txnproto/waitlist"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/internal/check/property"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 func TestShardsLimitEverySearch(t *testing.T) {

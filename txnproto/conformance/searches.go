@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/userbug"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"

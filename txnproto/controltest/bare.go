@@ -3,8 +3,8 @@ package controltest
 import (
 	"testing"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

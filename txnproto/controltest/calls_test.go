@@ -6,7 +6,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
-	_ "interleave/txnproto/locking"
+	_ "interleave/txnproto/internal/builtin/locking"
 )
 
 func TestCallsAreFilteredAndBounded(t *testing.T) {

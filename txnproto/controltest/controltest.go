@@ -1,7 +1,7 @@
 package controltest
 
 import (
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/internal/mockhost"
 )

@@ -18,7 +18,7 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

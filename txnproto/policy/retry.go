@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // Retry decides what follows an abort. It is not asked once the request has reached --max-attempts or its deadline.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -4,12 +4,12 @@ import (
 	"fmt"
 
 	"interleave/internal/base/input"
-	"interleave/internal/engine/phases"
-	"interleave/internal/sql/sqltext"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
+	"interleave/workloads/phases"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // request is one execution of a script. A client reuses it for its next script.

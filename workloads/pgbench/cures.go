@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"interleave/internal/base/registry"
-	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
 )
 
 // Cure is a standard fix for concurrency anomalies, applied to the scripts. It had the same effect

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
+	"interleave/workloads/sql/sqltext"
 )
 
 // editor rewrites the commands of a script and preserves the text between them.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/sql/sqlshape"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
 )
 
 // Elsewhere is a database that scripts are sent to as text, as pgbench does, so that a real system

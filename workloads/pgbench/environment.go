@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/engine/execmode"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
 	"interleave/workloads/sql"
 )
 

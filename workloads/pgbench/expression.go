@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/sql/sqltext"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // expression is what \set and \if compute.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/workloads/sql"
 )
 

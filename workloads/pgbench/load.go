@@ -6,11 +6,11 @@ import (
 	"path"
 	"strings"
 
-	"interleave/internal/sql/sqltext"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // New makes a workload of scripts. Errors name the file and line.

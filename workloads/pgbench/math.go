@@ -3,7 +3,7 @@ package pgbench
 import (
 	"math"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 )
 
 // These functions extend rng.Ln and rng.Exp, which give the same bits on every machine, to the

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // meta adds a meta-command, whose name is in lower case.

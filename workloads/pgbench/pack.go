@@ -1,6 +1,6 @@
 package pgbench
 
-import "interleave/internal/sql/sqlpack"
+import "interleave/workloads/sql/sqlpack"
 
 // Pack encodes several files as one text, whatever they contain. It adds a missing final newline.
 func Pack(names []string, texts map[string]string) string { return sqlpack.Pack(names, texts) }

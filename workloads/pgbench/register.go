@@ -35,10 +35,10 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlpack"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlpack"
 )
 
 // Names of the workload and its parameters.

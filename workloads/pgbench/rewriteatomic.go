@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
+	"interleave/workloads/sql/sqltext"
 )
 
 // formula is the value of a variable as a SQL expression over the columns of a queried row.

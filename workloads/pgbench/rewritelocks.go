@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
 )
 
 // lockReads adds a locking clause to each query that precedes a write in its transaction. An

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
 )
 
 // orderedLocks returns the scripts with a fixed lock order for each statement that has locked several

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
+	"interleave/workloads/sql/sqltext"
 )
 
 // upfrontLocks makes each transaction start by locking its rows, ordered by table and key.

@@ -8,9 +8,9 @@ import (
 	"unicode"
 
 	"interleave/internal/base/input"
-	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // File is the text of a script, or of the statements that make its tables.

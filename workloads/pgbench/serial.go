@@ -3,7 +3,7 @@ package pgbench
 import (
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

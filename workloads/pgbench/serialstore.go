@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqlshape"
 )
 
 // serialStore runs one transaction at a time. It copies initial rows on first access, so its cost

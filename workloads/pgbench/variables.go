@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // variable is a client's variable.

@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/sql"

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/sql/frontend"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/frontend"
 )
 
 // Database holds a schema and its initial rows, which are the rows before a run. The zero value is an empty

@@ -5,13 +5,13 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
-	"interleave/internal/sql/exec"
-	"interleave/internal/sql/frontend"
-	"interleave/internal/sql/innodb"
-	"interleave/internal/sql/postgres"
-	"interleave/internal/sql/sqlite"
-	"interleave/internal/sql/value"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/exec"
+	"interleave/workloads/sql/internal/frontend"
+	"interleave/workloads/sql/internal/innodb"
+	"interleave/workloads/sql/internal/postgres"
+	"interleave/workloads/sql/internal/sqlite"
+	"interleave/workloads/sql/internal/value"
 )
 
 // Dialect is a SQL system: Postgres, InnoDB or SQLite. It has that system's rules for syntax, types, plans and

@@ -25,7 +25,7 @@
 // begin after them. A Session is a value: assigning an earlier copy returns it to that state. This is how a
 // transaction is retried, or run in advance to predict its keys.
 //
-// This package is the public API of the engine in internal/sql; package internal/sql/frontend has an overview.
+// This package is the public API of the engine in workloads/sql/internal; package workloads/sql/internal/frontend has an overview.
 // All dialects share one planner and one executor. Tests compare results and error codes with those of real
 // servers. docs/reference/sql.md lists the supported SQL, the main locking rules and the
 // departures from the servers. The sections below have the finer rules.

@@ -1,7 +1,7 @@
 package sql
 
 import (
-	"interleave/internal/sql/diag"
+	"interleave/workloads/sql/internal/diag"
 )
 
 // Error is the error of a statement. It has the fields Code, Text and At, which is an offset in the

@@ -7,10 +7,10 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/sql/diag"
-	"interleave/internal/sql/frontend"
-	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/diag"
+	"interleave/workloads/sql/internal/frontend"
+	"interleave/workloads/sql/sqltext"
 )
 
 // Refusals collects the unsupported features of a schema and its scripts, so that one error reports them all. A

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"time"
 
-	"interleave/internal/sql/exec"
-	"interleave/internal/sql/frontend"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/exec"
+	"interleave/workloads/sql/internal/frontend"
 )
 
 // Session is the state of one connection. It is a value: assigning an earlier copy returns the session to that state.

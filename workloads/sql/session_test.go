@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/sql/diag"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/diag"
 )
 
 func newTestDatabase(t *testing.T, text string) *Database {

@@ -1,8 +1,8 @@
 package sql
 
 import (
-	"interleave/internal/sql/ast"
-	"interleave/internal/sql/diag"
+	"interleave/workloads/sql/internal/ast"
+	"interleave/workloads/sql/internal/diag"
 )
 
 // Source is the text of one or more statements. It has the fields Text and Line. Line is the 1-based line of the file

@@ -1,9 +1,9 @@
 package sql
 
 import (
-	"interleave/internal/sql/exec"
-	"interleave/internal/sql/frontend"
-	"interleave/internal/sql/rowstore"
+	"interleave/workloads/sql/internal/exec"
+	"interleave/workloads/sql/internal/frontend"
+	"interleave/workloads/sql/internal/rowstore"
 )
 
 // Store is a transaction in which statements run. workloads.Tx and Memory implement it:

@@ -3,8 +3,8 @@ package sql
 import (
 	"time"
 
-	"interleave/internal/sql/expr"
-	"interleave/internal/sql/value"
+	"interleave/workloads/sql/internal/expr"
+	"interleave/workloads/sql/internal/value"
 )
 
 // Value is the value of a column or an expression. The zero Value is null.

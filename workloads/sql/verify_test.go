@@ -3,9 +3,9 @@ package sql
 import (
 	"testing"
 
-	"interleave/internal/sql/diag"
-	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/diag"
+	"interleave/workloads/sql/internal/rowstore"
 )
 
 // memoryView is a final state of which only Get is used.

@@ -16,7 +16,7 @@ import (
 	"interleave/internal/base/memlimit"
 	"interleave/internal/base/process"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 )
 
 const (

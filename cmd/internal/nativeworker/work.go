@@ -8,7 +8,7 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/internal/base/process"
 	"interleave/internal/base/userbug"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 )
 
 // Work is the body of a worker process. It confines the process, and then answers the requests in in, one at a time.

@@ -6,9 +6,9 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/sql/sqltext"
 	"interleave/sim/spec"
 	"interleave/workloads/pgbench"
+	"interleave/workloads/sql/sqltext"
 )
 
 // scriptDiffs returns a line diff for each script that differs from its original in r.

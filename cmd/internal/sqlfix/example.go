@@ -3,14 +3,14 @@ package sqlfix
 import (
 	"slices"
 
+	"interleave/course/sessions"
 	"interleave/internal/base/layout"
-	"interleave/internal/course/run/sessions"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/sql/sqltext"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
 	"interleave/workloads/pgbench"
 	"interleave/workloads/sql"
+	"interleave/workloads/sql/sqltext"
 )
 
 // maxInterleavings limits the interleavings of two scripts that --fixes tries.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
+	"interleave/internal/kernel/event"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"
-	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

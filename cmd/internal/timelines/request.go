@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
-	"interleave/internal/render/prose"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/reports/timeline"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package timelines
 import (
 	"context"
 
-	"interleave/internal/render/sequence"
+	"interleave/reports/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

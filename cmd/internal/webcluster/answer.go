@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/runevent"
+	"interleave/internal/kernel/fault"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 )
 

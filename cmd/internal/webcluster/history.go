@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/runevent"
-	"interleave/internal/experiment/eventrun"
+	"interleave/experiments/eventrun"
+	"interleave/nodes/runevent"
 	"interleave/reports"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

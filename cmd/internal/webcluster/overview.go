@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/replay"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

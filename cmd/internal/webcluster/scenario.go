@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/fault"
+	"interleave/internal/kernel/fault"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

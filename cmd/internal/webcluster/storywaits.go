@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
+	"interleave/reports/analysis/replay"
 )
 
 func (s *teller) addDoubts() {

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/replay"
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
+	"interleave/reports/analysis/replay"
 	"interleave/txnproto"
 )
 

@@ -11,11 +11,11 @@ import (
 	"context"
 	"fmt"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
-	"interleave/internal/render/label"
 	"interleave/reports"
+	"interleave/reports/render/label"
 	"interleave/sim"
 	"interleave/txnproto"
 )

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
 	_ "interleave/internal/testutil/tuned"
 	_ "interleave/txnproto/protocols"
 )

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/replay"
 	"interleave/internal/base/units"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/fault"
-	"interleave/internal/engine/runevent"
-	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
+	"interleave/internal/kernel/fault"
+	"interleave/nodes/runevent"
+	"interleave/reports/analysis/replay"
+	"interleave/reports/render/label"
+	"interleave/reports/render/prose"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
 )
 
 // lengthText writes a duration with up to three significant digits.

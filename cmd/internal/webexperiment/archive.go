@@ -10,15 +10,15 @@ import (
 	"slices"
 	"time"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/live"
+	"interleave/experiments/outfiles"
+	"interleave/experiments/search"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

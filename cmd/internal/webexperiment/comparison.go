@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
-	"interleave/internal/render/label"
-	"interleave/internal/render/plot"
-	"interleave/internal/render/summary"
 	"interleave/reports"
-	"interleave/reports/charts"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/label"
+	"interleave/reports/render/plot"
+	"interleave/reports/render/summary"
 	"interleave/reports/result"
 )
 

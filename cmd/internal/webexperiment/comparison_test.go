@@ -9,13 +9,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/note"
-	"interleave/internal/render/overview"
-	"interleave/internal/render/summary"
-	"interleave/internal/testutil/fake"
 	"interleave/reports"
-	"interleave/reports/charts"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/overview"
+	"interleave/reports/render/summary"
+	"interleave/reports/result/fake"
 )
 
 // sweepOf returns runs with the given throughputs, at the values 2, 4, 6 and so on of the setting in the format.

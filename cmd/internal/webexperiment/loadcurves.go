@@ -1,11 +1,11 @@
 package webexperiment
 
 import (
-	"interleave/internal/experiment/loadsearch"
-	"interleave/internal/render/overview"
 	"interleave/reports"
-	"interleave/reports/charts"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
+	"interleave/sim/pool/loadsearch"
 )
 
 // maxGrowingCurves limits the charts of a page that are redrawn during a search.

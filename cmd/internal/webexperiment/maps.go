@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/reports"
-	"interleave/reports/charts"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/charts"
 )
 
 // winnerMap shows who wins where in one metric. It covers all pages.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/render/overview"
-	"interleave/internal/testutil/fake"
-	"interleave/reports/charts"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/overview"
+	"interleave/reports/result/fake"
 )
 
 func TestEachCellLeadsToItsValues(t *testing.T) {

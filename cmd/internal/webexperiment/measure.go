@@ -3,11 +3,11 @@ package webexperiment
 import (
 	"math"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
-	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/plot"
 	"interleave/reports/result"
 )
 

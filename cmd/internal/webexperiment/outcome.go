@@ -7,9 +7,9 @@ import (
 	"io"
 	"slices"
 
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/store"
-	"interleave/reports/figures"
+	"interleave/experiments/outfiles"
+	"interleave/reports/render/figures"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
-	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
 	"interleave/reports"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/label"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/ranktext"
 )
 
 // runsIn returns the finished runs of a series in a configuration. ok is false if the series does not run there.

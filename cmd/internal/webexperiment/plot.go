@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/caveat"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/steady"
-	"interleave/internal/render/caveattext"
-	"interleave/internal/render/plot"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/analysis/steady"
+	"interleave/reports/render/caveattext"
+	"interleave/reports/render/plot"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/ranktext"
 	"interleave/reports/result"
 )
 

@@ -1,12 +1,12 @@
 package webexperiment
 
 import (
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/plot"
 	"interleave/reports/result"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -7,11 +7,11 @@ import (
 	"unicode/utf8"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
-	"interleave/internal/render/plot"
-	"interleave/reports/draw"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/draw"
+	"interleave/reports/render/plot"
 )
 
 // valueScale is the axis of a metric's values.

@@ -3,14 +3,14 @@ package webexperiment
 import (
 	"slices"
 
-	"interleave/internal/analysis/metric"
+	"interleave/experiments/search"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
-	"interleave/internal/render/answer"
-	"interleave/internal/render/plot"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/answer"
+	"interleave/reports/render/plot"
 	"interleave/reports/result"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
-	"interleave/internal/render/label"
-	"interleave/internal/render/seriesstyle"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/label"
+	"interleave/reports/render/seriesstyle"
 )
 
 // seriesName identifies a protocol with its parts and parameters.

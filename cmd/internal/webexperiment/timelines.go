@@ -5,13 +5,13 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/live"
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/settingtable"
 	"interleave/reports"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -7,10 +7,10 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/shell"
-	"interleave/internal/render/answer"
-	"interleave/internal/render/prose"
-	"interleave/reports/charts"
-	"interleave/reports/draw"
+	"interleave/reports/render/answer"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/draw"
+	"interleave/reports/render/prose"
 )
 
 // view is what the page shows of an experiment of any kind.

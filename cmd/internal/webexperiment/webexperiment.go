@@ -20,8 +20,8 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webresult"
-	"interleave/internal/experiment/pool"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // StartData is what the view shows before the simulator has loaded.

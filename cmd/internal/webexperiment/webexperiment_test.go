@@ -8,20 +8,20 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/overview"
-	"interleave/internal/render/plot"
-	"interleave/internal/render/prose"
-	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/render/overview"
+	"interleave/reports/render/plot"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

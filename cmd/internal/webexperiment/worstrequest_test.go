@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/render/plot"
+	"interleave/reports/render/plot"
 )
 
 func TestStarvedShareLeadsToItsWorstRequest(t *testing.T) {

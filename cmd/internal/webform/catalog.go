@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/render/prose"
+	"interleave/reports/render/prose"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )

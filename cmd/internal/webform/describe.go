@@ -6,14 +6,14 @@ import (
 	"errors"
 	"slices"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
-	"interleave/internal/render/seriesstyle"
+	"interleave/reports/render/seriesstyle"
 	"interleave/sim/spec"
 	"interleave/workloads"
 )

@@ -10,17 +10,17 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
 	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
-	"interleave/internal/experiment/testbed"
 	"interleave/sim/spec"
+	"interleave/sim/spec/testbed"
 )
 
 // upload is a file that the user has chosen or pasted.

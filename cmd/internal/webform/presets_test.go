@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/cmd/live"
+	"interleave/cmd/internal/live"
 	"interleave/sim/spec"
 )
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strconv"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/live"
+	"interleave/experiments/sensitivity"
+	"interleave/experiments/tune"
 	"interleave/internal/base/message"
-	"interleave/internal/experiment/sensitivity"
-	"interleave/internal/experiment/tune"
 	"interleave/sim/spec"
 )
 

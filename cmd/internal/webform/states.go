@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/settingtable"

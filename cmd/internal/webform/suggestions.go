@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/experiment/tune"
-	"interleave/sim/rng"
+	"interleave/experiments/tune"
+	"interleave/internal/kernel/rng"
 	"interleave/sim/spec"
 )
 

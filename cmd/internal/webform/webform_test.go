@@ -9,13 +9,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/cmd/live"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/label"
 	"interleave/reports"
+	"interleave/reports/render/label"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

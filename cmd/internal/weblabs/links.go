@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/course/labs/labreport"
-	"interleave/internal/engine/fault"
+	"interleave/course/labs/labreport"
+	"interleave/internal/kernel/fault"
 )
 
 // linkTo returns the link that opens a case in another view, and the text of its button. Both are "" for a simulation

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/course/labs"
-	"interleave/internal/course/labs/labreport"
-	"interleave/internal/render/label"
+	"interleave/course/labs"
+	"interleave/course/labs/labreport"
+	"interleave/reports/render/label"
 	"interleave/sim/spec"
 )
 

@@ -8,8 +8,8 @@ import (
 	"context"
 
 	"interleave/cmd/internal/webapi"
-	"interleave/internal/course/labs"
-	"interleave/internal/course/labs/labreport"
+	"interleave/course/labs"
+	"interleave/course/labs/labreport"
 )
 
 // Methods returns the methods that the view calls.

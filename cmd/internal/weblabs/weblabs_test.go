@@ -9,8 +9,8 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webcluster"
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/course/labs"
-	"interleave/internal/course/labs/labreport"
+	"interleave/course/labs"
+	"interleave/course/labs/labreport"
 	_ "interleave/txnproto/protocols"
 )
 

@@ -7,8 +7,8 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webschedule"
 	"interleave/cmd/internal/webwatch"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/label"
+	"interleave/reports/render/label"
+	"interleave/sim/pool"
 )
 
 // Comparison is the default one of the Watch view with the editor's protocol, as text.

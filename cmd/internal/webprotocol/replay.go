@@ -11,14 +11,14 @@ import (
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
+	"interleave/course"
 	"interleave/internal/base/userbug"
-	"interleave/internal/course"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/engine/calltrace"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/suggest"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool"
+	"interleave/sim/stepwise"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
+	"interleave/txnproto/engine/calltrace"
 )
 
 type replayParams struct {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"interleave/internal/engine/calltrace"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/calltrace"
 )
 
 func TestStepsOfAReplay(t *testing.T) {

@@ -10,14 +10,14 @@ import (
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
+	"interleave/course/assignment"
+	"interleave/experiments/prototest"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
-	"interleave/internal/check/property"
-	"interleave/internal/course/assignment"
-	"interleave/internal/experiment/prototest"
-	"interleave/internal/render/suggest"
+	"interleave/reports/render/suggest"
 	"interleave/sim"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 // TestRequest says what to test.

@@ -18,11 +18,11 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/webapi"
+	"interleave/course/assignment"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
-	"interleave/internal/course/assignment"
-	"interleave/internal/experiment/external"
 	"interleave/txnproto"
+	"interleave/txnproto/external"
 )
 
 // Methods returns the methods that the view calls. They share the state of one worker.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/schedule"
-	"interleave/internal/render/prose"
+	"interleave/reports/render/prose"
+	"interleave/txnproto/schedule"
 )
 
 func serializabilityVerdict(caption string, c *schedule.Classification) Verdict {

@@ -8,7 +8,7 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/protofile"
-	"interleave/internal/render/seriesstyle"
+	"interleave/reports/render/seriesstyle"
 )
 
 // CompareRequest asks for the outcomes under a few other protocols, or under all.

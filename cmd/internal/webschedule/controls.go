@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"interleave/internal/base/param"
-	"interleave/internal/course/run/textbook"
-	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
+	"interleave/reports/render/label"
+	"interleave/reports/render/prose"
+	"interleave/sim/stepwise/textbook"
 	"interleave/txnproto"
 )
 

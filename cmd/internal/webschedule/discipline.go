@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/run/exercise"
-	"interleave/internal/course/schedule/notation"
+	"interleave/course/exercise"
+	"interleave/txnproto/schedule/notation"
 )
 
 // disciplineVerdicts judges the exercise as a whole, and then its transactions.

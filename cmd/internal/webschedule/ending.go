@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
-	"interleave/internal/render/prose"
+	"interleave/reports/render/prose"
+	"interleave/sim/stepwise/trace"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
 )
 
 // ending is what happened to the transactions of a run.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/course"
+	"interleave/course/exercise"
 	"interleave/internal/base/layout"
-	"interleave/internal/course"
-	"interleave/internal/course/run/exercise"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/schedule/notation"
-	"interleave/internal/course/trace"
+	"interleave/sim/stepwise/trace"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
+	"interleave/txnproto/schedule/notation"
 )
 
 // exerciseInput is a lock exercise or a validation exercise.

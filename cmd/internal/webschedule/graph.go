@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/schedule"
+	"interleave/txnproto/schedule"
 )
 
 // precedenceGraph labels an edge with its first conflict, or only with its items if several nodes leave little room.

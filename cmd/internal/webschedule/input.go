@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/course"
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/shell"
-	"interleave/internal/course"
 	"interleave/txnproto"
 )
 

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/course"
+	"interleave/course/render"
+	"interleave/course/repcrec"
 	"interleave/internal/base/layout"
-	"interleave/internal/course"
-	"interleave/internal/course/render"
-	"interleave/internal/course/run/repcrec"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
+	"interleave/sim/stepwise/trace"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
 )
 
 // repCRecInput is a file of RepCRec tests.

@@ -5,18 +5,18 @@ import (
 	"strings"
 	"sync"
 
+	"interleave/course"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/protofile"
-	"interleave/internal/course"
-	"interleave/internal/course/render/tracefmt"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/run/textbook"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/render/schedulesvg"
+	"interleave/reports/render/schedulesvg"
+	"interleave/sim/stepwise"
+	"interleave/sim/stepwise/textbook"
+	"interleave/sim/stepwise/trace"
+	"interleave/sim/stepwise/tracefmt"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
 	"interleave/txnproto/history"
+	"interleave/txnproto/schedule"
 )
 
 // scheduleInput is a textbook schedule of reads and writes.

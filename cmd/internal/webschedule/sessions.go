@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course"
-	"interleave/internal/course/run/sessions"
-	"interleave/internal/render/prose"
+	"interleave/course"
+	"interleave/course/sessions"
+	"interleave/reports/render/prose"
 	"interleave/txnproto"
 )
 

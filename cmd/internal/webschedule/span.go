@@ -7,8 +7,8 @@ import (
 	"unicode/utf16"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/course/run/repcrec"
-	"interleave/internal/course/schedule"
+	"interleave/course/repcrec"
+	"interleave/txnproto/schedule"
 )
 
 // Span is a part of the editor's text. Its offsets count UTF-16 code units, as JavaScript does.

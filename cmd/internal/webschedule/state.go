@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/course/render/tracefmt"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
+	"interleave/sim/stepwise/trace"
+	"interleave/sim/stepwise/tracefmt"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
 )
 
 // panels are the parts of the state that a run has at any step. Every step shows them all, so that the layout is stable.

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/course/render/tracefmt"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
+	"interleave/sim/stepwise/trace"
+	"interleave/sim/stepwise/tracefmt"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
 )
 
 // traceRun is a run in the form of package trace.

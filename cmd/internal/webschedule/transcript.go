@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/course/render/tracefmt"
-	"interleave/internal/course/run/sessions"
-	"interleave/internal/course/trace"
+	"interleave/course/sessions"
+	"interleave/sim/stepwise/trace"
+	"interleave/sim/stepwise/tracefmt"
 )
 
 // transcript converts the trace of SQL sessions to steps. Each session has a lane.

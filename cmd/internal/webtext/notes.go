@@ -3,11 +3,11 @@ package webtext
 import (
 	"slices"
 
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
-	"interleave/internal/render/findings"
-	"interleave/internal/render/label"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/findings"
+	"interleave/reports/render/label"
 	"interleave/reports/result"
 )
 

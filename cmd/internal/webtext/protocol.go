@@ -1,8 +1,8 @@
 package webtext
 
 import (
-	"interleave/internal/render/label"
-	"interleave/internal/render/seriesstyle"
+	"interleave/reports/render/label"
+	"interleave/reports/render/seriesstyle"
 	"interleave/txnproto"
 )
 

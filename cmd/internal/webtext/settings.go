@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strconv"
 
-	"interleave/internal/analysis/dimension"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/internal/render/label"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/render/label"
 )
 
 // SettingLabel returns the readable name of a setting, such as "Zipfian skew (theta)" for theta. It also knows the

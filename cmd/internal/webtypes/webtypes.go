@@ -17,7 +17,7 @@ import (
 // Declarations returns a module that declares the type Start, the interface Methods, and every struct that they use.
 func Declarations(start reflect.Type, methods []webapi.Method) string {
 	w := writer{names: map[reflect.Type]string{}, interfaces: map[string]string{"Start": "", "Methods": ""}}
-	text := "// Generated from the Go types by go generate ./cmd/site. Do not edit.\n\n"
+	text := "// Generated from the Go types by go generate ./cmd/internal/site. Do not edit.\n\n"
 	text += "export type Start = " + w.typeOf(start) + "\n\nexport type Methods = {\n"
 	for _, m := range methods {
 		text += fmt.Sprintf("\t'%s': {params: %s, result: %s}\n", m.Name, w.typeOf(m.Params), w.typeOf(m.Result))

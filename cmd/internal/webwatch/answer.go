@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/timelines"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/render/plot"
-	"interleave/internal/render/ranktext"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/plot"
+	"interleave/reports/render/ranktext"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"

@@ -8,8 +8,8 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/analysis/metric"
-	"interleave/internal/render/prose"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"

@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/timelines"
-	"interleave/internal/analysis/runset"
-	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/ranktext"
-	"interleave/internal/render/runtext"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/label"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/ranktext"
+	"interleave/reports/render/runtext"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )

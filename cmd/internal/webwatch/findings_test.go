@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"interleave/cmd/internal/timelines"
-	"interleave/internal/course/conflict"
-	"interleave/internal/testutil/fake"
+	"interleave/course/conflict"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 func TestEachBarLeadsToItsOwnRequest(t *testing.T) {

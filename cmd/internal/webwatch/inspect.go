@@ -10,7 +10,7 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/course/conflict"
+	"interleave/course/conflict"
 	"interleave/sim"
 	"interleave/txnproto/history"
 )

@@ -12,10 +12,10 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webschedule"
-	"interleave/internal/course/conflict"
-	"interleave/internal/course/run/stepwise"
-	"interleave/internal/course/schedule"
+	"interleave/course/conflict"
+	"interleave/sim/stepwise"
 	"interleave/txnproto"
+	"interleave/txnproto/schedule"
 )
 
 const contended = "&distribution=zipfian&theta=0.9&replication=quorum"

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/live"
 	"interleave/sim/spec"
 )
 

@@ -3,14 +3,14 @@ package webwatch
 import (
 	"strings"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/steady"
 	"interleave/internal/base/units"
-	"interleave/internal/render/plot"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/runtext"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/steady"
+	"interleave/reports/render/plot"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/runtext"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )

@@ -11,8 +11,8 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/course/conflict"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/course/conflict"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
 )

@@ -7,10 +7,10 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webresult"
-	"interleave/internal/analysis/rank"
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/rank"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // transactionsInRow is the number of uncontended transactions that fit in a row of a card's timeline.

@@ -3,8 +3,8 @@ package webwatch
 import (
 	"slices"
 
-	"interleave/internal/render/label"
-	"interleave/internal/render/plot"
+	"interleave/reports/render/label"
+	"interleave/reports/render/plot"
 )
 
 // A Question of the tour asks which of some runs has the highest value of a metric.

@@ -10,10 +10,10 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webresult"
-	"interleave/internal/analysis/rank"
+	"interleave/course/conflict"
 	"interleave/internal/base/note"
-	"interleave/internal/course/conflict"
-	"interleave/internal/render/plot"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/plot"
 	"interleave/reports/result"
 	"interleave/txnproto"
 )

@@ -10,14 +10,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/fuzzer"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/render/caveattext"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/fuzz/fuzzer"
 )
 
 // outputs has what simulate report makes of some results.

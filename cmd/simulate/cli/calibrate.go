@@ -6,16 +6,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/testbed"
-	"interleave/internal/render/caltext"
-	"interleave/internal/render/caption"
-	"interleave/reports/figures"
-	"interleave/reports/page"
+	"interleave/experiments/calibrate"
+	"interleave/experiments/search"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/render/caltext"
+	"interleave/reports/render/caption"
+	"interleave/reports/render/figures"
+	"interleave/reports/render/page"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
+	"interleave/sim/spec/testbed"
 )
 
 // calibrateCommand implements simulate calibrate.

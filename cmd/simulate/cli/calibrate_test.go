@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/calreport"
+	"interleave/reports/analysis/calreport"
 	"interleave/sim"
 )
 

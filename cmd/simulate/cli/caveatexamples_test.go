@@ -8,15 +8,15 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/analysis/caveat"
-	"interleave/internal/analysis/percentile"
 	"interleave/internal/base/note"
-	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/percentile"
 	"interleave/reports/result"
+	"interleave/reports/result/fake"
 	"interleave/sim"
 	"interleave/sim/spec"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // A caveatExample compares 2pl with occ, which seems to be better but has a flaw.

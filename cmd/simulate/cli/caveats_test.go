@@ -14,13 +14,13 @@ import (
 	"interleave/cmd/internal/webexperiment"
 	"interleave/cmd/internal/webresult"
 	"interleave/cmd/internal/webwatch"
-	"interleave/internal/analysis/caveat"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/render/caveattext"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // A caveatOutput is one way to present a comparison.
@@ -145,7 +145,7 @@ func existingOutputs(t *testing.T) (names []string) {
 	}
 	files, _ := filepath.Glob("../../internal/web*/*.go")
 	for _, file := range files {
-		if strings.Contains(textOfFiles(t, file), `"interleave/internal/analysis/rank"`) {
+		if strings.Contains(textOfFiles(t, file), `"interleave/reports/analysis/rank"`) {
 			names = append(names, filepath.Base(filepath.Dir(file)))
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
-	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/history"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/metric"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 )
 

@@ -10,15 +10,15 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/internal/analysis/regress"
+	"interleave/experiments/builds"
+	"interleave/experiments/formerdefaults"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/formerdefaults"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/changes"
-	"interleave/internal/render/suggest"
 	"interleave/reports"
-	"interleave/sim/programs"
+	"interleave/reports/analysis/regress"
+	"interleave/reports/render/changes"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
 

@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/regress"
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/regress"
+	"interleave/reports/render/overview"
 	"interleave/sim/spec"
 )
 

@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/course"
 	"interleave/internal/base/param"
-	"interleave/internal/course"
-	"interleave/internal/engine/policies"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/policies"
 	"interleave/workloads"
 )
 

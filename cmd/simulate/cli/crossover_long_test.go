@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/rank"
 	"interleave/reports"
+	"interleave/reports/analysis/rank"
 	"interleave/sim"
 )
 

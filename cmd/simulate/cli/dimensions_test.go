@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/store"
-	"interleave/internal/testutil/fake"
 	"interleave/reports"
+	"interleave/reports/result/fake"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -89,7 +89,7 @@ func TestGuideQuotesTheExample(t *testing.T) {
 
 func TestManualLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
-	sourcePath := regexp.MustCompile("`((?:cmd|docs|examples|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w/-]+\\.(?:go|md|js|html|sql|yaml))`")
+	sourcePath := regexp.MustCompile("`((?:cmd|course|docs|examples|experiments|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w/-]+\\.(?:go|md|js|html|sql|yaml))`")
 	for _, page := range manualPages(t) {
 		prose := codeBlock.ReplaceAllString(readPage(t, page), "")
 		for _, m := range link.FindAllStringSubmatch(prose, -1) {
@@ -115,7 +115,7 @@ func TestManualLinks(t *testing.T) {
 func TestSourceNamesPages(t *testing.T) {
 	pages, named := manualPages(t), 0
 	pageName := regexp.MustCompile(`docs/[\w/-]+\.md`)
-	for _, root := range strings.Fields("cmd examples internal nodes reports scripts sim txnproto workloads") {
+	for _, root := range strings.Fields("cmd course examples experiments internal nodes reports scripts sim txnproto workloads") {
 		err := fs.WalkDir(os.DirFS(checkout), root, func(file string, entry fs.DirEntry, err error) error {
 			switch {
 			case err != nil:

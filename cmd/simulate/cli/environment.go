@@ -12,10 +12,10 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/suggest"
 	"interleave/reports"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool"
 )
 
 // environment is the state of one invocation that all commands share.

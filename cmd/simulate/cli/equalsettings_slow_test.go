@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
 	"interleave/sim"
 )
 

@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 
+	"interleave/experiments/search"
 	"interleave/internal/base/exit"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

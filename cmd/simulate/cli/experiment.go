@@ -9,9 +9,9 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/prose"
-	"interleave/internal/render/suggest"
+	"interleave/reports/render/prose"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool/store"
 )
 
 // writeExperiment writes the derived files of a sweep to its --out directory, and returns their sorted names.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

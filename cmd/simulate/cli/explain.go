@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/sequence"
+	"interleave/reports/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

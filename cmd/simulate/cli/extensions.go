@@ -15,8 +15,8 @@ import (
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/suggest"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

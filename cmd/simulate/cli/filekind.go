@@ -14,12 +14,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/course/labs"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
-	"interleave/internal/course/labs"
-	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/testbed"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
+	"interleave/sim/spec/testbed"
 )
 
 // fileKind is a kind of file or directory that Interleave reads or writes, or that users may pass to it

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/internal/base/names"
-	"interleave/internal/experiment/store"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 )
 
 func TestShortHelpFitsTwoScreens(t *testing.T) {

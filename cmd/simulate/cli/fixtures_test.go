@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"interleave/internal/base/semver"
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/platform"
 	"interleave/internal/testutil/released"
 	"interleave/internal/testutil/suite"
+	"interleave/sim/pool/store"
 )
 
 // renamedFlags makes the only change that reading a result may make to one of its values.

@@ -10,16 +10,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/rank"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
-	"interleave/internal/engine/runevent"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/render/followed"
-	"interleave/internal/render/runtext"
+	"interleave/internal/kernel/event"
+	"interleave/nodes/runevent"
 	"interleave/reports"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/followed"
+	"interleave/reports/render/runtext"
 	"interleave/reports/timeline"
-	"interleave/sim/event"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

@@ -16,10 +16,10 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/parts"
-	"interleave/internal/engine/fault"
-	"interleave/internal/experiment/fuzzer"
-	"interleave/internal/experiment/pool"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
+	"interleave/sim/fuzz/fuzzer"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

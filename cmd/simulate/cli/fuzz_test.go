@@ -8,10 +8,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/fuzzer"
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/fuzz/fuzzer"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/analysis/metric"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
 	"interleave/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/course/labs"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
-	"interleave/internal/course/labs"
 	"interleave/sim/spec"
 )
 

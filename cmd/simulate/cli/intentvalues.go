@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/quantity"
 	"interleave/reports/result"
+	"interleave/sim/spec/quantity"
 )
 
 // guessList interprets a list that the shell has split at the spaces after its commas.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/userbug"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 )
 
 const (

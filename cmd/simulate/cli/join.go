@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/realcluster/node"
-	"interleave/internal/realcluster/transport"
+	"interleave/experiments/realcluster/node"
+	"interleave/experiments/realcluster/transport"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/store"
+	"interleave/sim/pool/store"
 )
 
 func TestAnotherBuildsFilesArePreserved(t *testing.T) {

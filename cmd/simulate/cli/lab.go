@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/course/labs"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
-	"interleave/internal/course/labs"
 )
 
 // labCommand implements simulate lab.

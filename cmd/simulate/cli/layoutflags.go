@@ -5,11 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/dimension"
-	"interleave/internal/analysis/rank"
+	"interleave/experiments/htmlreport"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/experiment/htmlreport"
 	"interleave/reports"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/rank"
 	"interleave/sim/spec"
 )
 

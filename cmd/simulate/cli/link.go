@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/live"
 	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"

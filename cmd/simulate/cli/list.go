@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/course/assignment"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/protofile"
-	"interleave/internal/course/assignment"
 	"interleave/reports/result"
 )
 

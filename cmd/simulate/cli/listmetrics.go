@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/input"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 )
 

@@ -11,14 +11,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/calibrate"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/userbug"
-	"interleave/internal/course/schedule"
-	"interleave/internal/experiment/calibrate"
-	"interleave/internal/experiment/external"
-	"interleave/internal/experiment/pool"
 	"interleave/sim"
+	"interleave/sim/pool"
+	"interleave/txnproto/external"
+	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
 )
 

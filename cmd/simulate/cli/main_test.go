@@ -22,11 +22,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/base/names"
-	"interleave/internal/experiment/pool"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

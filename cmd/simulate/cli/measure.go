@@ -13,16 +13,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/htmlreport"
+	"interleave/experiments/measure"
+	"interleave/experiments/outfiles"
+	"interleave/experiments/realcluster"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/htmlreport"
-	"interleave/internal/experiment/measure"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
-	"interleave/internal/realcluster"
 	"interleave/reports"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

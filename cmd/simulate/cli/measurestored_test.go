@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/experiments/measure"
+	"interleave/experiments/outfiles"
 	"interleave/internal/base/note"
-	"interleave/internal/experiment/measure"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

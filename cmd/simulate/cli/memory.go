@@ -6,7 +6,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/memlimit"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 )
 
 // Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/rank"
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )

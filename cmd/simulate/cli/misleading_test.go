@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
 )
 
 func TestTuneNamesABetterValueThatShortRunsRejected(t *testing.T) {

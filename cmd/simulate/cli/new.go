@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/input"
-	"interleave/internal/experiment/external"
+	"interleave/txnproto/external"
 )
 
 // newCommand implements simulate new.

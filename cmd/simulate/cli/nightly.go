@@ -10,11 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/builds"
+	"interleave/experiments/nightly"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
-	"interleave/internal/experiment/nightly"
-	"interleave/internal/experiment/pool"
-	"interleave/sim/programs"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

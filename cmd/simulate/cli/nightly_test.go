@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/pool"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

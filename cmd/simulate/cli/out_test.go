@@ -15,11 +15,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
+	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/sim"
-	"interleave/sim/rng"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

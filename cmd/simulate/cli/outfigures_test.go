@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/store"
+	"interleave/sim/pool/store"
 )
 
 func TestOutWritesFigures(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/search"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/seeds"
+	"interleave/sim/pool/seeds"
 	"interleave/sim/spec"
 )
 

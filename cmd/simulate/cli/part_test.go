@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"interleave/internal/base/atomicfile"
-	"interleave/internal/experiment/store"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 )
 
 // TestPartOfAJobArray: which share each job takes by the variables that systems set.

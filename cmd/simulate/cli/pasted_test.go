@@ -13,10 +13,10 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/fuzzer"
-	"interleave/internal/render/suggest"
 	"interleave/internal/testutil/suite"
+	"interleave/reports/render/suggest"
 	"interleave/sim"
+	"interleave/sim/fuzz/fuzzer"
 	"interleave/sim/spec"
 )
 

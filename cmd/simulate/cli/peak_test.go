@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"testing"
 
-	"interleave/internal/experiment/store"
+	"interleave/sim/pool/store"
 )
 
 func TestAnyPercentile(t *testing.T) {

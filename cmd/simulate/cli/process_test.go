@@ -17,10 +17,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/experiment/pool"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

@@ -13,10 +13,10 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/external"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/external"
 )
 
 // Only loadProtocols and the workers of grading execute a file that is new to the process, and their callers pass only what

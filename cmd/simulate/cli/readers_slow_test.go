@@ -14,9 +14,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/prose"
+	"interleave/reports/render/prose"
 	"interleave/sim/spec"
 )
 

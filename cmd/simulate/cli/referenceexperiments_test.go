@@ -4,11 +4,11 @@ import (
 	"io"
 	"reflect"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/caveat"
-	"interleave/internal/analysis/sensreport"
-	"interleave/internal/analysis/stats"
-	"interleave/internal/analysis/tunereport"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/sensreport"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/analysis/tunereport"
 )
 
 // experimentFieldReference writes the JSON fields of tune, sensitivity and calibrate.

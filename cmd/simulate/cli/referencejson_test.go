@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
-	"interleave/internal/render/export"
+	"interleave/reports/render/export"
 	"interleave/reports/result"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // jsonObjects writes a section for each kind of object in a result file. A section is named after the first path at
@@ -211,8 +211,8 @@ func (s source) noteReference(w io.Writer) {
 }
 
 func (s source) columnReference(w io.Writer) {
-	table(w, "Column, Content", s.values(s.named("internal/render/export/csv.go", `column[A-Z]\w+`)))
-	table(w, "Kind of row, Content", s.values(s.named("internal/render/export/csv.go", `row[A-Z]\w+`)))
+	table(w, "Column, Content", s.values(s.named("reports/render/export/csv.go", `column[A-Z]\w+`)))
+	table(w, "Kind of row, Content", s.values(s.named("reports/render/export/csv.go", `row[A-Z]\w+`)))
 }
 
 func wideReference(w io.Writer) {

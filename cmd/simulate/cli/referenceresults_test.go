@@ -8,18 +8,18 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/metric"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/wire"
 	"interleave/txnproto/history"
-	"interleave/txnproto/wire"
 )
 
 func (s source) metricReference(w io.Writer) {
 	const perClass, parts, perRun, faults = "Metrics of requests", "Components of latency", "Metrics of the whole run", "Metrics of faults"
 	units := [...]string{metric.Rate: "rate", metric.Time: "time", metric.Share: "share", metric.Number: "number", metric.Count: "count"}
 	components := map[string]string{}
-	for p, d := range s.ofType("txnproto/wire/parts.go", "Part")[:wire.NumParts] {
+	for p, d := range s.ofType("txnproto/engine/wire/parts.go", "Part")[:wire.NumParts] {
 		components["breakdown_"+wire.Part(p).String()] = d.comment
 	}
 	inCSV := result.CSVMetrics(nil)
@@ -94,7 +94,7 @@ func (s source) reasonReference(w io.Writer) {
 }
 
 func (s source) checkReference(w io.Writer) {
-	rows := s.values(append(s.named("reports/result/checks.go", `\w+Check`), s.named("internal/analysis/checklist/checklist.go", `\w+Check`)...))
+	rows := s.values(append(s.named("reports/result/checks.go", `\w+Check`), s.named("reports/analysis/checklist/checklist.go", `\w+Check`)...))
 	slices.SortFunc(rows, slices.Compare)
 	table(w, "Check, Requirement", rows)
 }

@@ -5,11 +5,11 @@ import (
 	"io"
 	"reflect"
 
-	"interleave/internal/course"
-	"interleave/internal/course/render"
-	"interleave/internal/course/run/exercise"
-	"interleave/internal/course/schedule"
-	"interleave/internal/course/trace"
+	"interleave/course"
+	"interleave/course/exercise"
+	"interleave/course/render"
+	"interleave/sim/stepwise/trace"
+	"interleave/txnproto/schedule"
 )
 
 // scheduleFieldReference writes the objects of simulate schedule --format json, except those of SQL sessions.

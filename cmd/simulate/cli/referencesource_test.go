@@ -152,13 +152,16 @@ var registration = regexp.MustCompile(`(?:RegisterReason\(|[cC]ounter\(|Counter\
 // registrars returns the directories of the packages that register each abort reason and counter.
 func (s source) registrars() map[string][]string {
 	dirs := map[string][]string{}
-	for _, pattern := range []string{"nodes", "txnproto/*", "txnproto/*/*", "txnproto/*/*/*"} {
+	for _, pattern := range []string{"nodes", "txnproto/*", "txnproto/*/*", "txnproto/*/*/*", "txnproto/internal/builtin/*/*"} {
 		for _, path := range sourceFiles(pattern + "/*.go") {
 			text, err := os.ReadFile(path)
 			if err != nil {
 				s.t.Fatal(err)
 			}
-			dir, _, _ := strings.Cut(filepath.ToSlash(filepath.Dir(path)), "/internal/")
+			dir := filepath.Dir(path)
+			if family := filepath.Dir(dir); slices.Contains([]string{"locking", "snapshot"}, filepath.Base(family)) {
+				dir = family // Its subdirectories are parts, and not protocols of their own.
+			}
 			for _, m := range registration.FindAllStringSubmatch(string(text), -1) {
 				dirs[m[1]] = slices.Compact(append(dirs[m[1]], filepath.Base(dir)))
 			}

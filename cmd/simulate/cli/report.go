@@ -11,16 +11,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/sqlfix"
-	"interleave/internal/analysis/runset"
+	"interleave/experiments/formerdefaults"
+	"interleave/experiments/htmlreport"
 	"interleave/internal/base/input"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/formerdefaults"
-	"interleave/internal/experiment/htmlreport"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/namedrows"
-	"interleave/internal/render/runtext"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/namedrows"
+	"interleave/reports/render/runtext"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/store"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 )
 
 var suggestedCommand = regexp.MustCompile(`(?m)(?:Trace: --follow worst|JSON: --format json|^(?:Test the ranking |To change a setting, )(?:.*[:\\]\n)*.*\n)`)

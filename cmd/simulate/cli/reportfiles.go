@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/input"
-	"interleave/internal/render/caption"
-	"interleave/reports/charts"
-	"interleave/reports/figures"
+	"interleave/reports/render/caption"
+	"interleave/reports/render/charts"
+	"interleave/reports/render/figures"
 )
 
 // reportFiles are the flags that request files in addition to standard output.

@@ -8,15 +8,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/calreport"
-	"interleave/internal/analysis/sensreport"
-	"interleave/internal/analysis/tunereport"
+	"interleave/experiments/outfiles"
 	"interleave/internal/base/reportjson"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/loadsearch"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/analysis/calreport"
+	"interleave/reports/analysis/sensreport"
+	"interleave/reports/analysis/tunereport"
+	"interleave/sim/pool/loadsearch"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/released"
 	"interleave/reports"
-	"interleave/reports/page"
+	"interleave/reports/render/page"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/sim/pool/store"
 )
 
 // readResults reads stored results from a JSON file, a run file or an --out directory. The path "-"

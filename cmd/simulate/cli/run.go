@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/seeds"
-	"interleave/internal/experiment/store"
+	"interleave/reports/analysis/metric"
+	"interleave/sim/pool"
+	"interleave/sim/pool/seeds"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/course"
-	"interleave/internal/course/render"
-	"interleave/internal/course/run/textbook"
-	"interleave/internal/course/schedule"
+	"interleave/course"
+	"interleave/course/render"
+	"interleave/sim/stepwise/textbook"
 	"interleave/txnproto/conformance"
+	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/course"
-	"interleave/internal/course/render"
+	"interleave/course"
+	"interleave/course/render"
 )
 
 // defineDiagramFlags adds the flags of simulate schedule that request diagrams.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/course/trace"
 	"interleave/sim"
+	"interleave/sim/stepwise/trace"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/course/run/stepwise"
 	"interleave/sim"
+	"interleave/sim/stepwise"
 )
 
 const (

@@ -11,10 +11,10 @@ import (
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
+	"interleave/course/sessions"
 	"interleave/internal/base/shell"
-	"interleave/internal/course/run/sessions"
-	"interleave/internal/course/trace"
 	"interleave/sim"
+	"interleave/sim/stepwise/trace"
 )
 
 // The Schedule view agrees with the command that it shows, for every example under every protocol that it offers.

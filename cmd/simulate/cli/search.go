@@ -15,11 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/outfiles"
+	"interleave/experiments/search"
 	"interleave/internal/base/input"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/store"
-	"interleave/reports/figures"
+	"interleave/reports/render/figures"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

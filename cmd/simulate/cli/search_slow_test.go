@@ -12,8 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/sim/pool/store"
 )
 
 func TestSearchesAreDividedResumedAndVerified(t *testing.T) {

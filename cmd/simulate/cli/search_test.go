@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/tunereport"
+	"interleave/reports/analysis/tunereport"
 	"interleave/sim"
 )
 

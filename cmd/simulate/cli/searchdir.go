@@ -3,9 +3,9 @@ package cli
 import (
 	"fmt"
 
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/sim/pool"
+	"interleave/sim/pool/store"
 )
 
 // replay derives the result of a search without simulating. find returns the result in a run file, or nil.

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"io"
 
+	"interleave/experiments/search"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/reportjson"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/search"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // partReport is the output of one part of a search. It has none of the fields of the search's report, so that no

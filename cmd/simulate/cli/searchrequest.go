@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"interleave/experiments/outfiles"
 	"interleave/internal/base/input"
 	"interleave/internal/base/reportjson"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/testbed"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
+	"interleave/sim/spec/testbed"
 )
 
 // newSearchRequest returns the text of a request. REQUIRES: the search has been planned from the settings.

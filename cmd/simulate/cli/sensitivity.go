@@ -5,13 +5,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/sensreport"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/sensitivity"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/senstext"
-	"interleave/reports/figures"
-	"interleave/reports/page"
+	"interleave/experiments/search"
+	"interleave/experiments/sensitivity"
+	"interleave/reports/analysis/sensreport"
+	"interleave/reports/render/figures"
+	"interleave/reports/render/page"
+	"interleave/reports/render/senstext"
+	"interleave/sim/pool/store"
 )
 
 // sensitivityCommand implements simulate sensitivity.

@@ -17,12 +17,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/nativeworker"
-	"interleave/cmd/site"
+	"interleave/cmd/internal/site"
 	"interleave/internal/base/console"
 	"interleave/internal/base/process"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

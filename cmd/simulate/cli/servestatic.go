@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"interleave/cmd/site"
+	"interleave/cmd/internal/site"
 )
 
 // staticSite serves the static web UI, which it builds at most once, for its first visitor. Until then, it serves

@@ -12,13 +12,13 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/cmd/live"
-	"interleave/internal/analysis/metric"
+	"interleave/cmd/internal/live"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/testbed"
+	"interleave/reports/analysis/metric"
 	"interleave/sim/spec"
+	"interleave/sim/spec/testbed"
 )
 
 // settingsFlags are the flags that describe a sweep: a spec file or a link, and the settings that

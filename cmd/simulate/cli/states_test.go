@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/caveat"
 	"interleave/internal/base/note"
-	"interleave/internal/render/caveattext"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/render/caveattext"
 )
 
 // Every output must give runs the state that package steady gives them, and no worse one.

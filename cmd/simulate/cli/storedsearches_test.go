@@ -11,9 +11,9 @@ import (
 
 	"interleave/internal/base/semver"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/released"
 	"interleave/reports/result"
+	"interleave/sim/pool/store"
 )
 
 // Every search of every release shows the answer that it stored, and nothing is simulated.

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/render/overview"
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/render/overview"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )

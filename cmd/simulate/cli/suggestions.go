@@ -7,15 +7,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/runset"
+	"interleave/experiments/formerdefaults"
+	"interleave/experiments/sensitivity"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/formerdefaults"
-	"interleave/internal/experiment/sensitivity"
-	"interleave/internal/experiment/store"
-	"interleave/internal/render/suggest"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/suggest"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

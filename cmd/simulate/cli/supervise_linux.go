@@ -13,7 +13,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/memlimit"
-	"interleave/internal/experiment/pool"
+	"interleave/sim/pool"
 )
 
 const (

@@ -7,14 +7,14 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"interleave/experiments/autoseed"
+	"interleave/experiments/htmlreport"
+	"interleave/experiments/outfiles"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
-	"interleave/internal/experiment/autoseed"
-	"interleave/internal/experiment/htmlreport"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/prototest"
 	"interleave/internal/base/userbug"
-	"interleave/internal/check/property"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/prototest"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
+	"interleave/txnproto/conformance/property"
 )
 
 // testCommand implements simulate test.

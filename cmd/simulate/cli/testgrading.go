@@ -7,12 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/course/assignment"
+	"interleave/course/grading"
+	"interleave/experiments/prototest"
 	"interleave/internal/base/input"
 	"interleave/internal/base/protofile"
-	"interleave/internal/course/assignment"
-	"interleave/internal/course/grading"
-	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/prototest"
+	"interleave/sim/pool"
 )
 
 // gradingFlags are those of simulate test that apply only if it grades.

@@ -5,14 +5,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/metric"
-	"interleave/internal/analysis/tunereport"
-	"interleave/internal/experiment/search"
-	"interleave/internal/experiment/store"
-	"interleave/internal/experiment/tune"
-	"interleave/internal/render/tunetext"
-	"interleave/reports/figures"
-	"interleave/reports/page"
+	"interleave/experiments/search"
+	"interleave/experiments/tune"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/tunereport"
+	"interleave/reports/render/figures"
+	"interleave/reports/render/page"
+	"interleave/reports/render/tunetext"
+	"interleave/sim/pool/store"
 )
 
 // tuneCommand implements simulate tune.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/runset"
-	"interleave/internal/analysis/tunereport"
 	"interleave/internal/base/layout"
 	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/tunereport"
 	"interleave/sim"
 )
 

@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 

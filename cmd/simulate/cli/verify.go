@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/outfiles"
+	"interleave/experiments/verify"
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/outfiles"
-	"interleave/internal/experiment/verify"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

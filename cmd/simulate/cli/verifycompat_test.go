@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/released"
+	"interleave/sim/pool/store"
 )
 
 // olderDirectory copies a directory of 0.2.0 to "old" in a new working directory. It returns the

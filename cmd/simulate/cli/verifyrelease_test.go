@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/experiment/store"
 	"interleave/internal/testutil/released"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 

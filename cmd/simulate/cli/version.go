@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/protofile"
-	"interleave/internal/experiment/pool"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // versionCommand implements simulate version.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/course/labs"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
-	"interleave/internal/course/labs"
-	"interleave/internal/course/schedule"
 	"interleave/reports/result"
 	"interleave/sim/spec"
+	"interleave/txnproto/schedule"
 )
 
 // This file finds what a misplaced word of a command line stands for.

@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"interleave/cmd/internal/webexperiment"
-	"interleave/internal/experiment/store"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 )
 
 // unpackWebArchive executes a link as the Experiment view does. It returns the directory of the unpacked download, and

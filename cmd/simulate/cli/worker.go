@@ -7,11 +7,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/internal/nativeworker"
+	"interleave/cmd/internal/site"
 	"interleave/cmd/internal/webprotocol"
-	"interleave/cmd/site"
-	"interleave/internal/course/grading"
-	"interleave/internal/experiment/external"
-	"interleave/internal/experiment/pool"
+	"interleave/course/grading"
+	"interleave/sim/pool"
+	"interleave/txnproto/external"
 )
 
 // workerCommand implements the hidden command that the worker processes of the pool, of the web UI and of grading run.

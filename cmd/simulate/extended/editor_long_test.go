@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/internal/experiment/external"
 	"interleave/internal/testutil/browser"
+	"interleave/txnproto/external"
 )
 
 // Pyodide has 32-bit hashes, which give some sets another order.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/prototest"
 	"interleave/reports"
 )
 

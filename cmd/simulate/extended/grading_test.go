@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/course/grading"
+	"interleave/course/grading"
 )
 
 func solutionPath(name string) string {

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"interleave/internal/course/assignment"
+	"interleave/course/assignment"
 	"interleave/internal/testutil/released"
 )
 

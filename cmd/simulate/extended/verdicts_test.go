@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
-	"interleave/internal/experiment/prototest"
 )
 
 // withExample is withStarter for one of the examples, or for the starter if the name is "".

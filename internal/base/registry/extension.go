@@ -14,7 +14,7 @@ import (
 const Module = "interleave"
 
 // fileLoader is the package that registers the protocols in files, which are extensions too.
-const fileLoader = Module + "/internal/experiment/external"
+const fileLoader = Module + "/txnproto/external"
 
 // Extension describes a part that another module, or a test, has registered.
 type Extension struct {

@@ -9,7 +9,7 @@
 //  2. Add a field to Run in sim/spec/run.go, and bind it in sim/spec/table.go. Give it alternatives for simulate
 //     sensitivity: usualValues, or usualOr with a typical value if the default is 0.
 //  3. Pass the field to its component in sim/assemble.go.
-//  4. Add a rule with drawnLate to internal/experiment/fuzzer/ranges.go, so that the fuzzer's cases keep their other
+//  4. Add a rule with drawnLate to sim/fuzz/fuzzer/ranges.go, so that the fuzzer's cases keep their other
 //     settings.
 //  5. State its effect in probes in sim/settingeffects_test.go. If the row has Requires, give the required settings in
 //     the probe, and in TestCSVTellsRunsApart in cmd/simulate/cli/main_test.go.
@@ -22,7 +22,7 @@
 //   - A delay of messages or log writes must lengthen the default timeouts in sim/spec/timeouts.go, or runs with faults
 //     may time out on it.
 //   - If only the finished run can tell that the setting had no effect, add a rule to
-//     internal/analysis/diagnosis/ignored.go, which gives the run a note.
+//     sim/internal/diagnosis/ignored.go, which gives the run a note.
 //
 // A parameter of a protocol or a workload declares its conditions in Param.Requires and Param.Needs. If the same test
 // cannot guess a value that has an effect, add one to paramCases in sim/parameffects_test.go.

@@ -55,7 +55,7 @@ func Of(recovered any) *Error {
 		return bug
 	}
 	pcs := make([]uintptr, 256)
-	at, ok := findCall(pcs[:runtime.Callers(0, pcs)], slices.Concat(hosts, []string{"workloads", "txnproto/client"}))
+	at, ok := findCall(pcs[:runtime.Callers(0, pcs)], slices.Concat(hosts, []string{"workloads", "txnproto/engine/client"}))
 	if !ok {
 		return nil
 	}
@@ -71,7 +71,7 @@ func Describe(recovered any) string {
 }
 
 // hosts are the directories of the packages that call controllers, commit protocols and policies.
-var hosts = []string{"nodes", "txnproto/internal/mockhost", "internal/course", "internal/realcluster", "internal/engine/policies"}
+var hosts = []string{"nodes", "txnproto/internal/mockhost", "sim/stepwise", "course", "experiments/realcluster", "txnproto/engine/policies"}
 
 // call is a call from the engine into a registered package.
 type call struct {

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/engine/servicenode"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/election"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/nodes/servicenode"
 	"interleave/txnproto/commit"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/engine/servicenode"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/servicenode"
 	"interleave/txnproto/commit"
 )
 

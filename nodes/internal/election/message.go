@@ -1,7 +1,7 @@
 package election
 
 import (
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto/commit"
 )
 

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

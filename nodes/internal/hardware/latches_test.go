@@ -3,7 +3,7 @@ package hardware
 import (
 	"testing"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

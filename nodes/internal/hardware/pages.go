@@ -3,9 +3,9 @@ package hardware
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/txnproto"
 )
 

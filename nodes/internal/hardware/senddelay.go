@@ -3,8 +3,8 @@ package hardware
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/txnproto/wire"
+	"interleave/internal/kernel/event"
+	"interleave/txnproto/engine/wire"
 )
 
 // Send delay

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 	"interleave/txnproto"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/station"
 )
 
 func TestCrashKeepsTheQueueOfSharedCPUs(t *testing.T) {

@@ -3,8 +3,8 @@ package hardware
 import (
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/station"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/station"
 	"interleave/txnproto"
 )
 

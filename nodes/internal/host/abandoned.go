@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package host
 import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // annotatedOps is the layer for a commit protocol that attaches payloads to operations and their replies; see

@@ -6,7 +6,7 @@ import (
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // batchLog implements Host.Log, with which a controller logs batches of transactions. It divides a batch's log

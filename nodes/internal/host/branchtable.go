@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // branchTable holds a host's branches, and opens and ends them.

@@ -6,7 +6,7 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // bufferedWrites is the layer that executes the writes that clients send with their commit requests

@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // clientCalls is the layer for a commit protocol that the client drives. It matches a role's messages to clients

@@ -4,12 +4,12 @@ import (
 	"iter"
 	"time"
 
-	"interleave/internal/engine/commitwire"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/wire"
 )
 
 // commitEnv is a host as its commit protocol sees it. It delivers the role's messages, and sends

@@ -2,10 +2,10 @@ package host
 
 import (
 	"interleave/internal/base/freelist"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // commitLatency divides the time that a client's commit spends at its coordinator, whatever the

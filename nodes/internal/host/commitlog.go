@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

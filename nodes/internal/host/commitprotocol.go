@@ -5,7 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // commitProtocol is a cluster's commit protocol. It checks what the protocol's roles pass to the

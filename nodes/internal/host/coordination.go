@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/engine/commitwire"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/wire"
 )
 
 // coordination is one commit at its coordinator. It implements commit.Coordination.

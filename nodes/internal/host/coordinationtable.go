@@ -2,11 +2,11 @@ package host
 
 import (
 	"interleave/internal/base/freelist"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // coordinationTable holds the commits that a host coordinates. It takes the clients' requests and

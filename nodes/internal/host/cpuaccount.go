@@ -4,12 +4,12 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/hardware"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // cpuAccount charges a host's CPU time to attempts, and gives the controller's work to the CPU.

@@ -6,7 +6,7 @@ import (
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // atShards has what the modes share in which the shards execute the programs. A client's Sequence operation is

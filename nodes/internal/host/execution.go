@@ -3,12 +3,12 @@ package host
 import (
 	"time"
 
-	"interleave/internal/engine/storage"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // execution implements commit.Execution. It advances by a MsgRows that the host schedules for

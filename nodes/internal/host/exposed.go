@@ -2,7 +2,7 @@ package host
 
 import (
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // exposedWrites is the layer for a controller that lets transactions read uncommitted writes; see

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // flusher writes a validated branch's pages, one at a time, before its shard votes. This is the

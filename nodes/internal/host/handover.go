@@ -1,11 +1,11 @@
 package host
 
 import (
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // answerHandover answers another shard's query at a host that serves. Undecided commits that involve

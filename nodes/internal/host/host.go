@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Host runs one shard on its leader, for one term. Its exported methods implement txnproto.Host for

@@ -1,9 +1,9 @@
 package host
 
 import (
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // hostClock tracks the highest timestamp that a host has seen, and relates timestamps to the

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // What a node and its tests can read of a leader's state.

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/engine/storage"
-	"interleave/internal/engine/wrapping"
+	"interleave/internal/kernel/rng"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/engine/wrapping"
 )
 
 // interactive is the mode in which a client sends its operations one by one. It submits each to the controller,

@@ -1,15 +1,15 @@
 package host
 
 import (
-	"interleave/internal/engine/causality"
-	"interleave/internal/engine/execmode"
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/nodes/causality"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/execmode"
+	"interleave/txnproto/engine/wire"
 )
 
 // Leader is a Host as its node sees it.

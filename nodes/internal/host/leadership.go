@@ -3,11 +3,11 @@ package host
 import (
 	"time"
 
-	"interleave/internal/engine/topology"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/topology"
+	"interleave/txnproto/engine/wire"
 )
 
 // Leadership is all that a host can ask of its node during its term.

@@ -1,11 +1,11 @@
 package host
 
 import (
-	"interleave/internal/engine/wrapping"
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/engine/wrapping"
 )
 
 // Mode is the way in which a run executes its transactions.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // deferBehindOlder postpones operation m and reports true if it may conflict with an older

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
 	"interleave/txnproto"
 )
 

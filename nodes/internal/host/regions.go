@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/engine/storage"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -4,7 +4,7 @@ import (
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // replicaHost is a host as a commit.Replica sees it, under full replication.

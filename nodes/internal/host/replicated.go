@@ -7,7 +7,7 @@ import (
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // replicated is the mode of full replication. A commit.Replica is the controller, and both orders and executes

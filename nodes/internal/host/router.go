@@ -1,9 +1,9 @@
 package host
 
 import (
-	"interleave/sim/event"
-	"interleave/sim/rng"
-	"interleave/txnproto/wire"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/txnproto/engine/wire"
 )
 
 // router sends a host's replies to clients.

@@ -3,10 +3,10 @@ package host
 import (
 	"slices"
 
-	"interleave/internal/engine/storage"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // rowAccess executes granted operations. A read returns the branch's own write, or else the version that is

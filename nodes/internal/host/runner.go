@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // runner holds the executions of a host whose shard executes programs. It implements commit.ExecutorEnv.

@@ -5,7 +5,7 @@ import (
 
 	"interleave/nodes/internal/shardlog"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // ordered has what the modes with a global order share. A client asks for its position with a Sequence

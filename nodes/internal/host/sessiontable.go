@@ -4,9 +4,9 @@ import (
 	"math"
 
 	"interleave/internal/base/freelist"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // sessionTable is a leader's record of its clients under failure detection. It discards

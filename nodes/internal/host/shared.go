@@ -4,18 +4,18 @@ import (
 	"time"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/causality"
-	"interleave/internal/engine/commitwire"
-	"interleave/internal/engine/runevent"
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/causality"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/programs"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/nodes/runevent"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Config is the part of nodes.Config that hosts follow.

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/engine/storage"
+	"interleave/internal/kernel/event"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
-	"interleave/sim/event"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // A leader's part in follower reads; see nodes/followerreads.go. It rests on one invariant: a

@@ -3,9 +3,9 @@ package host
 import (
 	"time"
 
-	"interleave/internal/engine/wrapping"
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/wrapping"
 )
 
 // timers are those that a controller or a commit protocol sets. One that expires during a pause has

@@ -3,10 +3,10 @@ package host
 import (
 	"slices"
 
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // tracer reports the waits and doubts of a host's branches. Call its methods only if Host.traced.

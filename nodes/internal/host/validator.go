@@ -1,11 +1,11 @@
 package host
 
 import (
-	"interleave/internal/engine/wrapping"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/engine/wrapping"
 )
 
 // validator takes branches through the controller's Prepare on behalf of the commit protocol, and

@@ -10,7 +10,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Runner runs an attempt's program on rows that are sorted by key; see nodes.Clients.

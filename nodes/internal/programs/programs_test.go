@@ -5,7 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 type counter struct{ runs int }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
 )
 
 // A new leader must not commit below what its predecessors have closed, even if it has only a snapshot.

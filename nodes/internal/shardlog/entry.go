@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/codec"
+	"interleave/nodes/storage/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

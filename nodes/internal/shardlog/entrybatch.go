@@ -3,7 +3,7 @@ package shardlog
 import (
 	"encoding/binary"
 
-	"interleave/internal/engine/codec"
+	"interleave/nodes/storage/codec"
 	"interleave/txnproto"
 )
 

@@ -1,7 +1,7 @@
 package shardlog
 
 import (
-	"interleave/internal/engine/runevent"
+	"interleave/nodes/runevent"
 	"interleave/txnproto"
 )
 

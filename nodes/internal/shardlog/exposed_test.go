@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
-	"interleave/internal/engine/storage"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

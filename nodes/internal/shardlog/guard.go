@@ -3,8 +3,8 @@ package shardlog
 import (
 	"encoding/binary"
 
-	"interleave/internal/engine/codec"
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
+	"interleave/nodes/storage/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/codec"
+	"interleave/nodes/storage/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/freelist"
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

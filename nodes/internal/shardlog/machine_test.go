@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"interleave/internal/engine/storage"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

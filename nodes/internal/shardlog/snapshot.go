@@ -7,8 +7,8 @@ import (
 	"io"
 	"slices"
 
-	"interleave/internal/engine/codec"
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
+	"interleave/nodes/storage/codec"
 	"interleave/txnproto"
 )
 

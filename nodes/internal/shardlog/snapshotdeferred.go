@@ -3,7 +3,7 @@ package shardlog
 import (
 	"slices"
 
-	"interleave/internal/engine/storage"
+	"interleave/nodes/storage"
 )
 
 // deferredSnapshot is a snapshot whose rows are encoded only if it is read. Most are not: they

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

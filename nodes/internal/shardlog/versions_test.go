@@ -8,8 +8,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"interleave/internal/engine/storage"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 )
 

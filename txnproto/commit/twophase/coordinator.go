@@ -3,7 +3,7 @@ package twophase
 import (
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )

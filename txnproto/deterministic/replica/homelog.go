@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/event"
+	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/deterministic/internal/stages"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/internal/builtin/deterministic/stages"
 )
 
 // Batcher collects entries for an interval that begins with the first of them.

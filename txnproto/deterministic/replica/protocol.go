@@ -7,7 +7,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/commit/twophase"
-	"interleave/txnproto/deterministic/internal/stages"
+	"interleave/txnproto/internal/builtin/deterministic/stages"
 )
 
 // Declare completes a protocol that has home regions, and runs only under --full-replication. It adds the parameters

@@ -6,8 +6,8 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/deterministic/internal/locktable"
-	"interleave/txnproto/deterministic/internal/stages"
+	"interleave/txnproto/internal/builtin/deterministic/locktable"
+	"interleave/txnproto/internal/builtin/deterministic/stages"
 )
 
 // scheduler requests locks in the order of each home's log. Each home has its own lock table, because a range lock

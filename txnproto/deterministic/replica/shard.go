@@ -6,8 +6,8 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/deterministic/internal/locktable"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
+	"interleave/txnproto/internal/builtin/deterministic/locktable"
 )
 
 // Design is what distinguishes one protocol from another.

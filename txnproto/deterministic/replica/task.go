@@ -5,7 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/deterministic/internal/locktable"
+	"interleave/txnproto/internal/builtin/deterministic/locktable"
 )
 
 // task executes one transaction at one shard. It implements commit.Task.

@@ -5,7 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/txnproto/wire"
+	"interleave/txnproto/engine/wire"
 )
 
 // Txn is a submitted transaction. It does not change, so messages can carry it.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/engine/calltrace"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/calltrace"
 )
 
 // fileCalls are the calls of a protocol in a file, as its library has seen them. The driver's own log has fewer: it does not

@@ -3,8 +3,8 @@ package mockhost
 import (
 	"slices"
 
-	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/commitpath"
 )
 
 // declare marks a as read-only if its program is, and the protocol wants to know.

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"interleave/internal/base/protofile"
-	"interleave/internal/engine/commitpath"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/commitpath"
 )
 
 // Config is what a Driver runs.

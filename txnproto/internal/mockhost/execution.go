@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/commitpath"
 )
 
 // An Execution runs a Schedule. It skips each step that the engine could not take at that point, so any list of steps is

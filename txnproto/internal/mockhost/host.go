@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package mockhost
 import (
 	"slices"
 
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
 

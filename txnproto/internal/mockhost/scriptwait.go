@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // strengths are those of a read for update in a script.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/engine/commitpath"
-	"interleave/internal/engine/wrapping"
-	"interleave/sim/event"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/commitpath"
+	"interleave/txnproto/engine/wrapping"
 )
 
 type stage uint8

@@ -2,7 +2,7 @@ package mockhost
 
 import (
 	"interleave/txnproto"
-	"interleave/txnproto/client"
+	"interleave/txnproto/engine/client"
 )
 
 // ShardOf returns the shard that k is in.

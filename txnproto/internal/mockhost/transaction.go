@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/commitpath"
 )
 
 // transaction is the client and the coordinator of one attempt in an Execution. Its method allows has the engine's rules
@@ -278,7 +278,7 @@ func (t *transaction) undo(operations int) {
 	t.a.forgetReads(save)
 }
 
-// keepInBuffer follows the table in txnproto/client/buffered.go. It changes op to what is sent at once, and reports whether
+// keepInBuffer follows the table in txnproto/engine/client/buffered.go. It changes op to what is sent at once, and reports whether
 // anything is.
 func (t *transaction) keepInBuffer(op *txnproto.Op) bool {
 	i, buffered := slices.BinarySearchFunc(t.buffer, op.Key, func(w txnproto.Op, k txnproto.Key) int { return cmp.Compare(w.Key, k) })

@@ -5,9 +5,9 @@ package locktable_test
 import (
 	"testing"
 
+	"interleave/internal/kernel/rng"
 	_ "interleave/internal/testutil/tuned"
 	"interleave/sim/fuzz"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/policy"
 )

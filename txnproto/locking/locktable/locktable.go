@@ -24,8 +24,8 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/userbug"
 	"interleave/txnproto"
-	_ "interleave/txnproto/locking" // registers 2pl
-	"interleave/txnproto/locking/internal/lockmgr"
+	_ "interleave/txnproto/internal/builtin/locking" // registers 2pl
+	"interleave/txnproto/internal/builtin/locking/lockmgr"
 )
 
 // Mode is a lock mode.

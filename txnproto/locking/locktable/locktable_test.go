@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/param"
 	"interleave/internal/base/userbug"
-	"interleave/sim/rng"
+	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"

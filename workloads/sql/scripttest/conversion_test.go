@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

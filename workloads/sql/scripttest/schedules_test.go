@@ -11,7 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"interleave/internal/course/run/sessions"
+	"interleave/course/sessions"
 	"interleave/txnproto"
 	_ "interleave/txnproto/protocols"
 	"interleave/workloads/sql"

@@ -1,0 +1,60 @@
+package measure
+
+import (
+	"cmp"
+
+	"interleave/internal/base/note"
+	"interleave/internal/base/shell"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/result"
+	"interleave/sim/spec"
+)
+
+// describe gives a measured result its settings and its notes.
+func (s *Study) describe(r *result.Result, i int) {
+	run, predicted := &s.Runs[i], s.Predictions[i]
+	r.Measured.Procedure.Fitted = s.fitted(s.fit, run).names()
+	r.Spec, r.Execution, r.ProtocolFile = predicted.Spec, predicted.Execution, predicted.ProtocolFile
+	s.Rename(i, r)
+	r.Version, r.Command = predicted.Version, commandOf(run)
+	probed := conditions{s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()], s.fit.OtherCPU}
+	r.AddNotes(interference(r, predicted.Throughput, probed)...)
+	if s.fit.Provisional {
+		r.AddNotes(note.FitInterrupted.Note())
+	}
+	slices := r.Measured.Procedure.Slices
+	if at, share, found := disturbedSlice(slices); found {
+		r.AddNotes(note.SliceDisturbed.With(note.Args{Subject: s.nameOf(i), Count: uint64(at + 1), Total: uint64(len(slices)), Share: share}))
+	}
+	r.AddNotes(note.NotReproducible.With(note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))
+	if r.Committed == 0 && r.Verdict == result.VerdictOK {
+		r.AddNotes(note.NothingCommitted.With(note.Args{Advice: "a longer --duration"}))
+	}
+	if n := r.TurnedAway; n > 0 {
+		share := stats.Ratio(n, n+r.Requests()-r.Unfinished)
+		r.AddNotes(note.ArrivalsRejected.With(note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
+	}
+	if o := r.Outcome(); o.Has(outcome.NotSteady) && !r.Faulted() {
+		r.AddNotes(note.Unsteady.With(note.Args{Detail: cmp.Or(r.Evidence().Reason(), o.Kind())}))
+	}
+	for _, n := range predicted.NoteDetails {
+		ofPlan := n.Kind == note.FaultInWarmup || n.Kind == note.FaultNotStarted && !r.Faulted()
+		if ofPlan || n.Category == note.Ignored || n.Category == note.Departure || n.Category == note.Caveat {
+			r.AddNotes(n)
+		}
+	}
+}
+
+// commandOf returns the command that measures a run again. It states the settings whose defaults differ from those of
+// simulate run.
+func commandOf(run *spec.Run) string {
+	command := shell.ParseCommand(run.CommandOf("measure"))
+	for _, name := range []string{"network", "fsync", "warmup", "requests"} {
+		isUnused := name == "requests" && run.Duration > 0
+		if !isUnused && !command.Has(name) {
+			command = command.With(name, run.Get(name))
+		}
+	}
+	return command.String()
+}

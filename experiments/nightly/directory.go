@@ -1,0 +1,338 @@
+package nightly
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/input"
+	"interleave/reports"
+	"interleave/sim/pool/store"
+)
+
+// directory is a locked nightly directory:
+//
+//	history.jsonl             an entry per night and per accepted baseline; append-only
+//	nights/ID/results.json    never rewritten
+//	nights/ID/report.txt      the night's report
+//	nights/ID/added.json      later nights' results for runs that were added to the spec
+//	nights/ID/improved-*      later nights' results for confirmed improvements
+//	nights/ID/interrupted/    runs of interrupted jobs that this night could not reuse
+//	nights/ID/simulate        the executable, for the baseline and the latest night
+//	unfinished/runs-HASH/     a sweep store with the runs of a night that is not yet recorded
+//	.staging/                 files being written; the next job discards them
+//	trend.html, report.*      derived; rewritten by each job
+type directory struct {
+	history
+	root  string
+	lock  *os.File
+	sweep string // tonight's store in unfinishedDir
+}
+
+const (
+	historyFile   = "history.jsonl"
+	resultsFile   = "results.json"
+	addedFile     = "added.json"
+	nightsDir     = "nights"
+	unfinishedDir = "unfinished"
+	stagingDir    = ".staging/night"
+	stagingFile   = ".staging/file"
+
+	maxHistoryBytes = 64 << 20 // bytes of the history.jsonl of a nightly job
+)
+
+var executableFile = ExecutableName()
+
+// ExecutableName returns the file name under which this system can start a build of simulate.
+func ExecutableName() string {
+	if runtime.GOOS == "windows" {
+		return "simulate.exe"
+	}
+	return "simulate"
+}
+
+var reportFiles = []string{"report.txt", "report.md"}
+
+// open locks the directory, creating it if necessary, and reads its history. It removes the outdated files before it
+// writes anything, because on a full disk they could not be replaced.
+func open(root string, outdated ...string) (*directory, error) {
+	d := &directory{root: root}
+	err := os.MkdirAll(d.path(nightsDir), 0o777)
+	if err != nil {
+		return nil, fmt.Errorf("dir: %w: want a writable directory", err)
+	}
+	if d.lock, err = lockFile(d.path("lock")); err != nil {
+		return nil, fmt.Errorf("%s: %w", root, err)
+	}
+	for _, name := range outdated {
+		_ = os.Remove(d.path(name)) // if it cannot be replaced either, writing it reports the error
+	}
+	if err := d.load(); err != nil {
+		d.close()
+		return nil, err
+	}
+	return d, nil
+}
+
+// lockFile creates a file if necessary, and locks it. NFS can lock a file across hosts, but not a directory.
+func lockFile(path string) (*os.File, error) {
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	_ = f.Close()
+	switch held, err := atomicfile.TryLock(path); {
+	case errors.Is(err, atomicfile.ErrLocked):
+		return nil, errors.New("locked by another nightly job")
+	case err != nil:
+		return nil, fmt.Errorf("cannot lock: %w: want a file system with file locks", err)
+	default:
+		return held, nil
+	}
+}
+
+func (d *directory) load() error {
+	if err := cmp.Or(d.discardStaged(), os.MkdirAll(d.path(stagingDir), 0o777)); err != nil {
+		return err
+	}
+	// If git saw the directory, every build in the enclosing clone would count as modified.
+	if !store.Exists(d.root, ".gitignore") {
+		if err := d.write(".gitignore", []byte("*\n")); err != nil {
+			return err
+		}
+	}
+	text, err := d.historyText()
+	if err == nil && len(bytes.TrimSpace(text)) == 0 && d.hadHistory() {
+		text = []byte(deletedMarker + "\n")
+		err = d.write(historyFile, text)
+	}
+	if err != nil {
+		return err
+	}
+	if d.history, err = parseHistory(text); err != nil {
+		return fmt.Errorf("%s: %w", d.path(historyFile), err)
+	}
+	return nil
+}
+
+// hadHistory reports whether a night was ever recorded here. A first job that was killed just
+// before its entry also leaves a night's files, but with its unfinished runs and without a trend.
+func (d *directory) hadHistory() bool {
+	nights, _ := fs.Glob(os.DirFS(d.root), nightsDir+"/*/"+resultsFile)
+	return store.Exists(d.root, trendFile) || len(nights) > 0 && !store.Exists(d.root, unfinishedDir)
+}
+
+func (d *directory) historyText() ([]byte, error) {
+	text, err := atomicfile.Read(d.path(historyFile), func(name string) ([]byte, error) { return input.ReadFile(name, maxHistoryBytes) })
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return text, err
+}
+
+func (d *directory) discardStaged() error {
+	return atomicfile.RemoveAll(d.path(filepath.Dir(stagingDir)))
+}
+
+func (d *directory) close() {
+	_ = d.discardStaged() // the next job tries again
+	_ = d.lock.Close()
+}
+
+func (d *directory) path(names ...string) string {
+	return filepath.Join(d.root, filepath.Join(names...))
+}
+
+// results returns a night's own results and those that later nights added.
+func (d *directory) results(id string) (own, added []*reports.Result, err error) {
+	if own, err = readResults(d.path(nightsDir, id, resultsFile)); err != nil {
+		return nil, nil, err
+	}
+	if added, err = readResults(d.path(nightsDir, id, addedFile)); errors.Is(err, fs.ErrNotExist) {
+		err = nil
+	}
+	return own, added, err
+}
+
+func readResults(path string) ([]*reports.Result, error) {
+	f, err := atomicfile.Read(path, os.Open)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	results, err := reports.ReadJSON(f)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return results, nil
+}
+
+func (d *directory) writeResults(name string, results []*reports.Result, commit string) error {
+	var text bytes.Buffer
+	if err := reports.WriteJSON(&text, results, commit); err != nil {
+		return err
+	}
+	return d.write(name, text.Bytes())
+}
+
+// stage writes tonight's executable and results, and returns the results as later nights will
+// read them.
+func (d *directory) stage(executable string, results []*reports.Result, commit string) ([]*reports.Result, error) {
+	from, err := os.Open(executable)
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	if err := d.writeFrom(filepath.Join(stagingDir, executableFile), from, 0o777); err != nil {
+		return nil, err
+	}
+	if err := d.writeResults(filepath.Join(stagingDir, resultsFile), results, commit); err != nil {
+		return nil, err
+	}
+	return readResults(d.path(stagingDir, resultsFile))
+}
+
+// commit records the staged night. A crash before the last step leaves only complete files, which
+// no entry refers to.
+func (d *directory) commit(e entry, r *report, files map[string][]*reports.Result) error {
+	if err := d.write(filepath.Join(stagingDir, "report.txt"), []byte(r.text.String())); err != nil {
+		return err
+	}
+	if err := rename(d.path(stagingDir), d.path(nightsDir, e.ID)); err != nil {
+		return err
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if err := d.writeResults(name, files[name], e.Commit); err != nil {
+			return err
+		}
+	}
+	return d.append(e)
+}
+
+// acceptLatest makes the latest night the baseline.
+func (d *directory) acceptLatest(reason string, now time.Time) error {
+	last := d.latest()
+	return d.append(entry{Version: historyVersion, Time: timestamp(now), ID: last.ID, Accepted: reason, Simulator: last.Simulator, Commit: last.Commit})
+}
+
+// newID names a night by its time and commit, and numbers further nights of the same second.
+func (d *directory) newID(e *entry) string {
+	base := strings.ReplaceAll(strings.TrimSuffix(e.Time, "Z"), ":", "") + "-" + cmp.Or(e.Commit[:min(len(e.Commit), 7)], "unknown")
+	id := base
+	for n := 2; d.night(id) != nil || store.Exists(d.path(nightsDir), id); n++ {
+		id = fmt.Sprint(base, "-", n)
+	}
+	return id
+}
+
+// append adds an entry to the history. It replaces the file, so no line is ever torn.
+func (d *directory) append(e entry) error {
+	line, err := json.Marshal(e)
+	if err != nil {
+		return err
+	}
+	text, err := d.historyText()
+	if err != nil {
+		return err
+	}
+	if len(text) > 0 && text[len(text)-1] != '\n' {
+		text = append(text, '\n')
+	}
+	if err := d.write(historyFile, slices.Concat(text, line, []byte("\n"))); err != nil {
+		return err
+	}
+	d.add(e)
+	return nil
+}
+
+// clearUnfinished removes the store of the night just recorded. Runs that interrupted jobs left
+// with another build or spec move into that night's directory.
+func (d *directory) clearUnfinished() error {
+	stores, err := os.ReadDir(d.path(unfinishedDir))
+	if err != nil {
+		return err
+	}
+	to := d.path(nightsDir, d.latest().ID, "interrupted")
+	for _, s := range stores {
+		from := d.path(unfinishedDir, s.Name())
+		if s.Name() == d.sweep {
+			from = filepath.Join(from, "previous")
+		}
+		if left, _ := os.ReadDir(from); len(left) == 0 {
+			continue
+		}
+		if err := cmp.Or(os.MkdirAll(to, 0o777), atomicfile.Rename(from, filepath.Join(to, s.Name()))); err != nil {
+			return err
+		}
+	}
+	return atomicfile.RemoveAll(d.path(unfinishedDir))
+}
+
+// pruneExecutables removes the executables that no benchmark will need. Results stay.
+func (d *directory) pruneExecutables() error {
+	base := d.baseline()
+	if base == nil {
+		return nil // the user may still repair the history
+	}
+	latest := d.latest()
+	nights, err := os.ReadDir(d.path(nightsDir))
+	for _, n := range nights {
+		if n.IsDir() && n.Name() != base.ID && n.Name() != latest.ID {
+			err = errors.Join(err, atomicfile.RemoveAll(d.path(nightsDir, n.Name(), executableFile)))
+		}
+	}
+	return err
+}
+
+func (d *directory) writeReport(r *report) error {
+	return errors.Join(d.write("report.txt", []byte(r.text.String())), d.write("report.md", []byte(r.markdown.String())))
+}
+
+func (d *directory) writeIncomplete(why string) error {
+	var r report
+	r.paragraph("Verdict", "The nightly job did not complete: "+why)
+	return d.writeReport(&r)
+}
+
+func (d *directory) write(name string, text []byte) error {
+	return d.writeFrom(name, bytes.NewReader(text), 0o666)
+}
+
+// writeFrom replaces a file atomically. Unlike package atomicfile it syncs, because a history
+// cannot be recomputed after a power failure.
+func (d *directory) writeFrom(name string, from io.Reader, mode fs.FileMode) error {
+	f, err := os.OpenFile(d.path(stagingFile), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	if err != nil {
+		return err
+	}
+	defer atomicfile.Remove(f.Name())
+	_, err = io.Copy(f, from)
+	if err := cmp.Or(err, f.Sync(), f.Close()); err != nil {
+		return fmt.Errorf("%s: %w", d.path(name), err)
+	}
+	return rename(f.Name(), d.path(name))
+}
+
+// rename is atomicfile.Rename, made durable where directories can be synced.
+func rename(from, to string) error {
+	if err := atomicfile.Rename(from, to); err != nil {
+		return err
+	}
+	if parent, err := os.Open(filepath.Dir(to)); err == nil {
+		_ = parent.Sync()
+		_ = parent.Close()
+	}
+	return nil
+}

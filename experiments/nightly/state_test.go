@@ -1,0 +1,228 @@
+package nightly
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"interleave/reports"
+	"interleave/reports/analysis/regress"
+	"interleave/sim/spec"
+)
+
+// A job follows random sequences of gains, losses, lucky nights, reverts and acceptances. The oracle keeps only the best
+// confirmed level of each metric. One level is 3%, so a change of one is within the tolerance, and a change of two is not.
+func TestRandomSequencesOfNights(t *testing.T) {
+	followRandomNights(t, 1, 25)
+}
+
+func followRandomNights(t *testing.T, seed uint64, nights int) {
+	type levels [4]int // the throughput and the p99 latency of 2pl, then those of to; higher is better
+	var actual, best, lastPassed levels
+	random, f := rand.New(rand.NewPCG(seed, 0)), newFixture(t)
+	f.spec = smallSpec + "protocol: [2pl, to]\n"
+	for night := range nights {
+		lucky := -1
+		switch event, i := random.IntN(10), random.IntN(len(actual)); {
+		case night == 0, event == 0:
+		case event == 1:
+			actual = lastPassed
+		case event == 2:
+			lucky = i
+		default:
+			actual[i] += random.IntN(7) - 3
+			actual[random.IntN(len(actual))] += random.IntN(2)
+		}
+		seen := actual
+		if lucky >= 0 {
+			seen[lucky] += 4
+		}
+		f.engine = modelled(func(r spec.Run) measures {
+			l := seen[:]
+			if r.Seed != 1 {
+				l = actual[:]
+			}
+			if r.Protocol == "to" {
+				l = l[2:]
+			}
+			return measures{1000 * math.Pow(1.03, float64(l[0])), 1e6, 4e6 / math.Pow(1.03, float64(l[1])), 0.001}
+		})
+		var want error
+		next := best
+		for i := range seen {
+			if seen[i] <= best[i]-2 {
+				want = ErrRegression
+			} else if seen[i] >= best[i]+2 && i != lucky {
+				next[i] = seen[i]
+			}
+		}
+		t.Logf("seed %d, night %d: %v, held to %v", seed, night, seen, best)
+		f.expect(want)
+		switch {
+		case random.IntN(8) == 0:
+			f.accept("intended")
+			best = seen
+		case want == nil:
+			best, lastPassed = next, actual
+		}
+	}
+}
+
+func TestTransitions(t *testing.T) {
+	var s state
+	for _, c := range []struct {
+		entry entry
+		want  string // the references of x and y, the number of gains, the regressed metrics, the last night that passed
+	}{
+		{entry{ID: "a", Verdict: worse}, "a a 0 [] a"},
+		{entry{ID: "b", Verdict: passed, Improved: metricsOf{"k": {"x", "y"}}}, "b b 1 [] b"},
+		{entry{ID: "c", Verdict: worse, Regressed: metricsOf{"k": {"x"}}, Improved: metricsOf{"k": {"y"}}}, "b b 1 [x] b"},
+		{entry{ID: "d", Verdict: inconclusive}, "b b 1 [x] b"},
+		{entry{ID: "e", Verdict: worse, Regressed: metricsOf{"k": {"x", "y"}}}, "b b 1 [x y] b"},
+		{entry{ID: "f", Verdict: passed, Improved: metricsOf{"k": {"y"}, "other": {"x"}}}, "b f 2 [] f"},
+		{entry{ID: "g", Verdict: passed, Improved: metricsOf{"k": {"x"}}}, "g f 2 [] g"},
+		{entry{ID: "h", Verdict: worse, Regressed: metricsOf{"k": {"y"}}}, "g f 2 [y] g"},
+		{entry{ID: "h", Accepted: "why"}, "h h 0 [] h"},
+	} {
+		s.apply(&c.entry)
+		wantEqual(t, c.entry.ID, fmt.Sprintln(s.reference("k", "x"), s.reference("k", "y"), len(s.gains["k"]), s.regressed["k"], s.passedID), c.want+"\n")
+	}
+}
+
+// oneSeed returns a job whose baseline has 1,000 txn/s.
+func oneSeed(t *testing.T) *fixture {
+	f := newFixture(t)
+	f.spec, f.engine = smallSpec+"protocol: 2pl\n", withRate(1000)
+	f.expect(nil)
+	return f
+}
+
+func (f *fixture) nightAt(throughput float64, want error, texts ...string) string {
+	f.t.Helper()
+	f.engine = withRate(throughput)
+	return f.expect(want, texts...)
+}
+
+func TestLostImprovementFailsEveryNight(t *testing.T) {
+	f := oneSeed(t)
+	f.nightAt(2000, nil, "CONFIRMED  2pl under uniform keys: throughput\n", "New seeds confirm the gain of 1 configuration")
+	wantText(t, f.file(trendFile), "1 configuration improved")
+	improved := f.last().ID
+	f.nightAt(1000, ErrRegression, "improvements confirmed up to 2027-01-03")
+	must(t, os.RemoveAll(filepath.Join(f.dir, nightsDir, improved)))
+	f.nightAt(1000, ErrRegression, "throughput −50%")
+	f.nightAt(2000, nil, "1 run, identical to the baseline")
+	wantEqual(t, "runs", f.executed, 1)
+
+	stored, _ := filepath.Glob(f.dir + "/nights/*/improved-*")
+	must(t, os.Remove(stored[0]))
+	f.nightAt(2000, ErrRegression, "Cannot read the stored results", "no baseline")
+	f.accept("the file is lost")
+	wantEqual(t, "gains after an acceptance", strings.Contains(f.nightAt(2000, nil), "improvements"), false)
+}
+
+func TestDeclineAfterAnImprovement(t *testing.T) {
+	f := oneSeed(t)
+	f.nightAt(2000, nil)
+	f.engine = withRate(1901)
+	wantEqual(t, "called an improvement", strings.Contains(f.summary(nil), "IMPROVED"), false)
+	f.engine = withRate(1899)
+	wantText(t, f.summary(ErrRegression), "1 configuration regressed since the baseline", "1 of 1 run changed, with 0 regressions.")
+}
+
+func TestLuckyNightIsNotProtected(t *testing.T) {
+	for rates, want := range map[[2]float64]error{{1060, 1049}: nil, {1060, 1051}: ErrRegression, {2000, 1899}: nil, {2000, 1901}: ErrRegression} {
+		f := oneSeed(t)
+		f.engine = withRates(rates[0], rates[1])
+		wantEqual(t, rates, strings.Contains(f.expect(nil), "do not confirm the gain of 1 configuration"), want == nil)
+		wantEqual(t, rates, strings.Contains(f.nightAt(1000, want), "REGRESSION"), want != nil)
+	}
+}
+
+func TestFailedCheckOnNewSeedsFailsTheNight(t *testing.T) {
+	f := oneSeed(t)
+	f.engine = after(withRate(2000), func(run spec.Run, r *reports.Result) {
+		if run.Seed != 1 {
+			r.Verdict = reports.VerdictIsolation
+		}
+	})
+	f.expect(ErrRegression, "FAILED", "--seed 7000004")
+	f.expect(ErrRegression, "FAILED", "--seed 14000007")
+	f.nightAt(1000, nil)
+}
+
+// The confidence interval of each loss is about ±0.6%.
+func TestMarginalRegressionDoesNotComeAndGo(t *testing.T) {
+	f := oneSeed(t)
+	f.nightAt(952, nil)
+	f.nightAt(949, ErrRegression)
+	f.nightAt(953, ErrRegression, "An earlier night confirmed this loss")
+	f.nightAt(952, nil) // an exact revert
+	f.nightAt(949, ErrRegression)
+	f.nightAt(960, nil)
+}
+
+func TestAddedSeedsDoNotDiluteARegression(t *testing.T) {
+	f := oneSeed(t)
+	f.spec += "seed: 1..3\n"
+	f.nightAt(900, ErrRegression)
+	f.nightAt(900, ErrRegression, "throughput −10%")
+}
+
+// noisyHistory follows the rules for a job of six configurations and five seeds, in memory. Every night has new draws,
+// each with the given relative standard error. It returns the number of nights that do not pass.
+func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
+	const configurations, seeds, tolerance = 6, 5, regress.DefaultTolerance
+	draw := func(configuration int) regress.Sample {
+		var runs []*reports.Result
+		for seed := range seeds {
+			value := func(mean float64) float64 { return mean * math.Exp(noise*random.NormFloat64()) }
+			// An estimate from 20 batches has an error of a sixth.
+			r := measures{value(1000), value(1e6), value(4e6), noise * (1 + random.NormFloat64()/6)}.result(2000)
+			r.Command = fmt.Sprintf("simulate run --ops %d --seed %d", configuration, seed)
+			r.Spec = fmt.Appendf(nil, `{"ops":%d,"seed":%d}`, configuration, seed)
+			runs = append(runs, r)
+		}
+		return sampleOf(runs)
+	}
+	var s state
+	stored := map[string][]regress.Sample{}
+	for night := range nights + 1 {
+		e := entry{ID: fmt.Sprint(night), Verdict: passed, Improved: metricsOf{}}
+		matches := make([]regress.Match, configurations)
+		for i := range matches {
+			stored[e.ID] = append(stored[e.ID], draw(i))
+			key := keyOf(stored[e.ID][i].Runs[0])
+			matches[i] = regress.Match{Old: []regress.Reference{{Sample: stored["0"][i]}}, New: stored[e.ID][i], Regressed: s.regressed[key]}
+			for _, g := range s.gains[key] {
+				matches[i].Old = append(matches[i].Old, regress.Reference{Sample: stored[g.night][i], Metrics: g.metrics})
+			}
+		}
+		rep := regress.CompareMatched(matches, regress.Uniform(tolerance))
+		if rep.Worse() || rep.Inconclusive() {
+			e.Verdict, e.Regressed = worse, assessedAs(regress.Regression, rep)
+			failed++
+		}
+		improved := assessedAs(regress.Improvement, rep)
+		for i, m := range matches {
+			if key := keyOf(m.New.Runs[0]); improved[key] != nil {
+				e.Improved[key] = confirmed(m, draw(i), improved[key], regress.Uniform(tolerance))
+			}
+		}
+		maps.DeleteFunc(e.Improved, func(_ string, metrics []string) bool { return len(metrics) == 0 })
+		s.apply(&e)
+	}
+	return failed
+}
+
+// Pilot runs aim at about this noise.
+func TestNoiseRarelyFailsANight(t *testing.T) {
+	if failed := noisyHistory(rand.New(rand.NewPCG(1, 2)), 100, 0.02); failed > 2 {
+		t.Errorf("%d of 100 nights fail, want at most 2", failed)
+	}
+}

@@ -1,0 +1,61 @@
+package prototest
+
+import (
+	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/layout"
+	"interleave/txnproto/conformance"
+	"interleave/txnproto/engine/calltrace"
+)
+
+// Replay is the execution of one schedule on a cluster.
+type Replay struct{ *calltrace.Replay }
+
+// Replay runs a schedule for which conformance.IsClusterSchedule holds. It uses only the protocol and its parameters.
+// If explains is set, the calls are those that the library of a protocol in a file has seen, with its prints and its fields.
+func (t *Test) Replay(schedule string, explains bool) (Replay, error) {
+	p, err := t.withParams()
+	if err != nil {
+		return Replay{}, exit.Bad(err)
+	}
+	run := conformance.Replay
+	if explains {
+		run = conformance.Trace
+	}
+	r, err := run(p, schedule)
+	if err != nil {
+		return Replay{}, exit.Badf("schedule: %w", err)
+	}
+	for i := 0; explains && i < len(r.Steps); i++ {
+		r.Steps[i].Calls = calltrace.Explain(r.Steps[i].Trace, true)
+	}
+	return Replay{r}, nil
+}
+
+// Text returns the steps with their calls, and the verdict.
+func (r Replay) Text(style layout.Styler) string {
+	const stepWidth = 16
+	var t layout.Text
+	t.Line(style.Faint(layout.Pad("step", stepWidth) + "shard, transaction and call"))
+	for i, step := range r.Steps {
+		if i > 0 && step.Calls == nil && step.Step == r.Steps[i-1].Step {
+			continue // A timer can repeat thousands of times.
+		}
+		t.Line(strings.TrimSpace(layout.Pad(step.Step, stepWidth) + strings.Join(step.Calls, "\n"+layout.Pad("", stepWidth))))
+	}
+	t.Line("")
+	if r.Skipped != nil {
+		t.Wrap("Not possible at their place: ", strings.Join(r.Skipped, " "))
+	}
+	if r.Omits {
+		t.Wrap("", calltrace.Omitted)
+	}
+	if r.Failure == "" {
+		t.Wrap(style.Good("PASSED")+"  ", r.Protocol+" ends this schedule, and keeps the isolation level "+r.Isolation+".")
+	} else {
+		t.Line(style.Bad("FAILED") + "  " + r.Protocol + " fails this schedule:")
+		t.Lines("  ", r.Failure)
+	}
+	return t.String()
+}

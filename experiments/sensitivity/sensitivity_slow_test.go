@@ -1,0 +1,84 @@
+//go:build slow
+
+package sensitivity
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/reports"
+	"interleave/reports/render/senstext"
+	"interleave/sim"
+	"interleave/sim/pool"
+	"interleave/sim/spec"
+)
+
+// Here the given settings have a real lead, and every alternative is an exact tie.
+func TestFalsePositivesAreCorrected(t *testing.T) {
+	const trials = 40
+	found := 0
+	for seed := range trials {
+		r := analyze(t, twoProtocols+" --seed "+strconv.Itoa(seed), varying("clients=1..12"), occGets(func(r *spec.Run) float64 {
+			return map[bool]float64{true: 0.5, false: 1}[r.Clients == 24]
+		}))
+		found += min(len(r.Reversals), 1)
+	}
+	if t.Logf("%d of %d analyses have a reversal", found, trials); found > trials/20 {
+		t.Error("too many false positives")
+	}
+}
+
+// With 96 clients, 1,500 requests are too few. The lead is 1.35, against 1.27 in runs of 30,000 requests.
+func TestAReversalInShortRunsSaysSo(t *testing.T) {
+	r := analyze(t, twoProtocols+" --replication quorum --ops 4 --requests 1500", varying("ops=10"), func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
+		for _, j := range jobs {
+			r, err := sim.Run(t.Context(), j.Spec, sim.Options{})
+			if err != nil {
+				return nil, err
+			}
+			results = append(results, r)
+		}
+		return results, nil
+	})
+	wantText(t, r, senstext.Brief, "occ overtakes 2pl --clients 96", "(--clients 96) are so brief", "use --extend both")
+}
+
+// The command of a trial, and that of its question with the trial's flags, both include the trial's runs.
+func TestCommandsRepeatTheRuns(t *testing.T) {
+	for _, flags := range []string{
+		twoProtocols,
+		twoProtocols + " --requests 300 --write-path immediate,buffered --param 2pl.detect=immediate,probe",
+		"--protocol spanner,calvin,foundationdb,2pl --network five-regions --nodes 5 --theta 0.6",
+		"--protocol postgres,innodb --sql tpcb-like --clients 4",
+		"--protocol 2pl,si --workload tpcc --page-io 1ms --run-length single",
+	} {
+		p, err := planOf(t, flags, Options{DesignChoices: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		q := p.questions[0]
+		for _, trial := range q.trials {
+			if !slices.Contains(trial.changed, true) {
+				continue
+			}
+			extended := q.command(q.given) + " " + trial.flags()
+			for _, command := range []string{q.command(trial), extended} {
+				first := strings.Replace(strings.TrimPrefix(command, "simulate run "), "1001..1008", "1001..1003", 1)
+				runs, err := specOf(t, first).Expand()
+				if err != nil {
+					t.Errorf("%s: %v", command, err)
+					continue
+				}
+				for row, want := range trial.runs {
+					if want != nil && !slices.ContainsFunc(runs, func(r spec.Run) bool {
+						return r.Seed == want.Seed && r.Protocol == want.Protocol && r.Identity() == trial.identities[row]
+					}) {
+						t.Errorf("%s lacks %s", command, want.Identity())
+					}
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,179 @@
+// Package gate has the one rule for values that look better than their runs are: such a value never meets a bound, wins
+// or serves as a baseline in the direction of its bias.
+//
+// [Bias] says whether a run's evidence shows a value to be too low. [Judge] then finds an upper bound missed if the same
+// evidence refutes it, and otherwise inconclusive. Rankings and comparisons ask [Flatters]. A search lengthens its own runs
+// and confirms them on fresh seeds, so it needs only result.Result.Hides.
+package gate
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+	"interleave/reports/analysis/percentile"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/stats"
+	"interleave/reports/result"
+	"interleave/txnproto/engine/wire"
+)
+
+// Verdict says whether runs meet a bound. That of several runs or bounds is the largest.
+type Verdict int
+
+// The verdicts.
+const (
+	Met Verdict = iota
+	Inconclusive
+	Missed
+)
+
+// EndedTooSoon has the biases that a longer run may remove.
+const EndedTooSoon = outcome.NoRecovery | outcome.TooShort | outcome.Trend | outcome.ShortWindow
+
+// Judge tests one run against a bound. An undefined value misses it. If the value alone would meet the bound, Judge also
+// returns the bias that keeps it from doing so.
+func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
+	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
+		return Missed, 0
+	}
+	if isLowerBound := c.Op[0] == '>'; isLowerBound {
+		return Met, 0
+	}
+	bias := Bias(c.Metric, r)
+	allowsShutOutClients := bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(r.ShutOutShare(c.Metric.Class))
+	mayHoldInLongerRun := !growsWithoutBound(c.Metric) || bias.Has(EndedTooSoon) && !unfinishedRefute(c, r)
+	switch {
+	case failedRefute(c, r):
+		return Missed, outcome.FailedRequests
+	case bias == 0, allowsShutOutClients:
+		return Met, 0
+	case mayHoldInLongerRun:
+		return Inconclusive, bias
+	default:
+		return Missed, bias
+	}
+}
+
+// Meets reports whether a run meets all bounds.
+func Meets(all metric.Conjunction, r *result.Result) bool {
+	return !slices.ContainsFunc(all, func(c metric.Comparison) bool { v, _ := Judge(c, r); return v != Met })
+}
+
+// Flatters returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
+// run have false positives, so they need half of the runs.
+func Flatters(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {
+	biased := 0
+	for _, r := range runs {
+		if bias := Bias(m, r); bias != 0 {
+			symptoms |= bias
+			biased++
+		}
+	}
+	if 2*biased < len(runs) {
+		symptoms &^= outcome.Trend | outcome.ShortWindow
+	}
+	return symptoms
+}
+
+// Bias returns the symptom by which a metric is lower than the run deserves, or 0.
+func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
+	tail, isLatency := m.Tail()
+	if !isLatency {
+		tail = 0
+	}
+	k, o := r.MeasuredClass(m.Class), r.Outcome()
+	if c := censoringOf(m); c != 0 && k != nil {
+		return c.bias(r, k)
+	}
+	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && m.Name != metric.Late {
+		return hidden
+	}
+	// A client that is shut out would have sent its share of the requests.
+	omitsClients := r.ShutOutShare(m.Class) > tail
+	_, stuck := k.LateRequests()
+	if _, isPercentile := metric.ParsePercentile(m.Name); !isPercentile {
+		tail = 0 // One request can raise a mean or a maximum without bound, and its client adds no further victims.
+	}
+	unsettled := (o & (outcome.GrowingBacklog | EndedTooSoon&^outcome.NoRecovery)).Cause()
+	switch open := r.Settings().Rate > 0; {
+	case omitsClients && o.Has(outcome.ShutOut):
+		return outcome.ShutOut
+	case unsettled == outcome.GrowingBacklog: // Hides has exempted a class that keeps up.
+		return 0
+	case open && unsettled == 0 && mayExceedCapacity(r, m.Class):
+		return outcome.ShortWindow
+	case open, omitsClients, float64(stuck) > tail*float64(k.Requests()): // The queue of an open loop has no limit.
+		return unsettled
+	default:
+		return 0
+	}
+}
+
+// mayExceedCapacity reports whether an open loop looks steady, but has too few requests to show that it keeps up. Its queue
+// starts empty, and takes a while to grow if the load is slightly too high. Of several phases, only the last is cut short.
+func mayExceedCapacity(r *result.Result, class string) bool {
+	const (
+		// The utilization of the clients has a relative standard error of about 1/√n after n requests.
+		standardErrors = 4
+		// Conflicts lower the capacity as requests accumulate, which takes a chance burst of arrivals.
+		fewestContended = 1000
+	)
+	if r.Faulted() || r.TurnedAway+r.GivenUp > 0 { // The first varies the load, and the second sheds it.
+		return false
+	}
+	s, k, rate := r.Settings(), r.MeasuredClass(metric.All), r.Settings().Rate
+	if r.Phases != nil {
+		last := &r.Phases[len(r.Phases)-1]
+		if isEarlier := strings.HasPrefix(class, metric.PhasePrefix) && class != metric.PhasePrefix+last.Name; isEarlier {
+			return false
+		}
+		k, rate = &last.Class, last.Rate
+	}
+	ended, servers := float64(k.Requests()-k.Unfinished), s.Clients
+	if s.MPL > 0 {
+		servers = min(servers, s.MPL)
+	}
+	service := float64(k.Latency.MeanNS) * (1 - k.Breakdown.Share(wire.PartAdmission)) / 1e9
+	utilization := rate * service / float64(servers)
+	isContended := !r.ChangesOverTime() && runset.ConflictShare(r) >= runset.Contended // The conflicts may be those of an earlier phase.
+	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && isContended
+}
+
+// failedRefute reports whether the failed requests, together with the committed ones that exceed a bound on a percentile,
+// are more than its tail.
+func failedRefute(c metric.Comparison, r *result.Result) bool {
+	const resolution, roundingError = 1.001, 1e-9 // The first is that of a histogram.
+	p, isPercentile := metric.ParsePercentile(c.Metric.Name)
+	failed, _ := r.Measure(c.Metric.Class, metric.Failed)
+	if !isPercentile || failed == 0 {
+		return false
+	}
+	committed, _ := r.Histograms(r.MeasuredClass(c.Metric.Class))
+	all := committed.Count()
+	slow := slices.DeleteFunc(committed, func(b percentile.Bucket) bool { return float64(b.Max()) <= resolution*c.Bound })
+	return all > 0 && failed+float64((1-failed)*stats.Ratio(slow.Count(), all)) > (100-p)/100+roundingError
+}
+
+// unfinishedRefute reports whether a latency would miss its bound even if the unfinished requests that are already older
+// than the bound ended at once.
+func unfinishedRefute(c metric.Comparison, r *result.Result) bool {
+	if _, isLatency := c.Metric.Tail(); !isLatency {
+		return false
+	}
+	committed, unfinished := r.Histograms(r.MeasuredClass(c.Metric.Class))
+	unfinished = slices.DeleteFunc(unfinished, func(b percentile.Bucket) bool { return float64(b.Max()) <= c.Bound })
+	all := percentile.Merge(committed, unfinished)
+	switch p, isPercentile := metric.ParsePercentile(c.Metric.Name); {
+	case len(unfinished) == 0:
+		return false
+	case isPercentile:
+		return !c.Holds(float64(all.At(p)))
+	case c.Metric.Name == result.MeanLatencyMetric.Name:
+		return !c.Holds(all.Mean())
+	default: // the maximum
+		return true
+	}
+}

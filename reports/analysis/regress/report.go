@@ -1,0 +1,138 @@
+package regress
+
+import (
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/result"
+)
+
+// Report is the outcome of comparing new results with old ones.
+type Report struct {
+	Same, Different int // the numbers of paired runs with equal digests, and with different digests
+	Added           int // the number of runs that only the new results have
+	// Among the pairs with equal event digests, ValuesDiffer counts those that wrote different values, and
+	// ValuesUnknown those that lack a value digest on one side.
+	ValuesDiffer, ValuesUnknown int
+
+	Tolerance Tolerance
+	Commits   [2]string // the source revisions of the old and the new program
+	Versions  [2]string // their major and minor versions
+	Settings  []SettingChange
+	Naming    Naming
+
+	Runs        []*result.Result       // one run of each configuration; a nil entry stands for the CPU time test
+	Changed     []ChangedConfiguration // the configurations in which a digest differs
+	Unchanged   [][]*result.Result     // the new runs of each of the other configurations
+	Tests       int                    // the number of hypothesis tests in the family of the usual metrics
+	NamedTests  int                    // that of the other metrics, which the user has named
+	Power       []Power                // of the test of each changed configuration
+	OtherCode   bool                   // the file of a protocol has changed
+	Unjudged    bool                   // a metric has changed, but cannot be tested with a single seed
+	Independent bool                   // the sides of some configuration have no seed in common, so its tests are unpaired
+
+	Findings    []Finding // the confirmed regressions and the new failures
+	Unconfirmed []Finding // large losses that are not confirmed, and differences that another version may explain
+	Missing     []Finding // the runs that only the old results have
+	Speed       *Speed    // nil unless it was measured
+
+	Unpaired []*result.Result // the old runs that CompareNearest has compared with no new run
+}
+
+// Worse reports whether a metric has regressed, the work differs, a run has started to fail, or a run is missing.
+func (rep *Report) Worse() bool { return len(rep.Findings)+len(rep.Missing) > 0 }
+
+// Regressions returns the number of configurations in which a metric has regressed.
+func (rep *Report) Regressions() (n int) {
+	for _, f := range rep.Findings {
+		if f.Kind == Regressed {
+			n++
+		}
+	}
+	return n
+}
+
+// Inconclusive reports whether there is a large loss that the results cannot confirm.
+func (rep *Report) Inconclusive() bool { return len(rep.Unconfirmed) > 0 }
+
+// Comparable reports whether both sides have the same minor version, and so the same cost model and defaults.
+func (rep *Report) Comparable() bool { return rep.Versions[0] == rep.Versions[1] }
+
+// FindingKind classifies a finding.
+type FindingKind int
+
+// The kinds.
+const (
+	Regressed      FindingKind = iota // metrics are significantly worse
+	LargeLoss                         // metrics are much worse, but not significantly
+	NewlyFailed                       // the run fails, and its counterpart did not
+	MissingRun                        // old runs have no counterpart
+	SlowerProgram                     // the new program takes more CPU time
+	NoPeak                            // no load is sustained and meets the condition of a peak any more
+	DifferentWork                     // the sides differ in which requests they commit
+	BecameUnstable                    // the new side does not sustain a load that the old one did, or shuts clients out
+	BiasedSide                        // metrics differ, but the side with the better values understates them
+)
+
+// Finding is one reason why a comparison does not pass.
+type Finding struct {
+	Kind    FindingKind
+	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
+	Changes []*Change        // the metrics of a regression, confirmed or not
+	Cause   *Cause           // nil unless Changes is set; empty if the loads differ
+	Caveat  caveat.Caveat    // set for DifferentWork and BecameUnstable
+	Command string           // the command that repeats the runs
+}
+
+func newFinding(kind FindingKind, runs ...*result.Result) Finding {
+	if kind == NewlyFailed { // the run fails without the search that chose its load
+		return Finding{Kind: kind, Runs: runs, Command: runs[0].Command}
+	}
+	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs).String()}
+}
+
+// ChangedConfiguration is a configuration in which the run of at least one seed has changed.
+type ChangedConfiguration struct {
+	New     []*result.Result
+	Changes []Change    // throughput first
+	Load    *LoadChange // nil unless a search chose a load, and the outcome has changed
+	Caveats caveat.List // of both sides, without those that are findings
+	pairs   []pair
+	work    workChange
+	biased  []*Change // the changes that a bias of one side may explain
+
+	// These are set only if the configuration has neither a regression nor a large loss.
+	Possible  []*Change // the unconfirmed losses
+	Tolerated []*Change // the significant losses that do not exceed the tolerance
+	Improved  []*Change // the significant gains that exceed it
+}
+
+// SharedLoad returns the number of clients at which the metrics other than throughput were compared, or "" if that is
+// the load of New.
+func (r *ChangedConfiguration) SharedLoad() string {
+	if clients := runset.Clients(r.Changes[1].pairs[0].new); clients != runset.Clients(r.New[0]) {
+		return clients
+	}
+	return ""
+}
+
+// where returns the changes for which keep is true, without those of groups that only repeat their total.
+func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
+	for i := range r.Changes {
+		if keep(&r.Changes[i]) {
+			kept = append(kept, &r.Changes[i])
+		}
+	}
+	return withoutEchoes(kept)
+}
+
+// AddSpeed adds the comparison of the two programs' CPU times to the report. command repeats that measurement.
+func (rep *Report) AddSpeed(s Speed, command string) {
+	rep.Speed, rep.Runs = &s, append(rep.Runs, nil)
+	if rep.Slower() {
+		rep.Findings = append(rep.Findings, Finding{Kind: SlowerProgram, Command: command})
+	}
+}
+
+// Slower reports whether the new program is slow enough to count as a regression. It is always false between
+// different minor versions, because their runs may do different amounts of work.
+func (rep *Report) Slower() bool { return rep.Speed != nil && rep.Speed.Slower() && rep.Comparable() }

@@ -1,0 +1,40 @@
+package tunereport
+
+import (
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/stats"
+)
+
+// upgrade completes a report from before release 0.8 with what its release derived when it showed the report: lost
+// requests, the corrected confidence intervals of effects, and ties. REQUIRES: the report has a metric.
+func (r *Report) upgrade() {
+	if r.Caveats != nil {
+		return
+	}
+	r.Caveats = caveat.List{}
+	for _, b := range r.Best {
+		if b.Lost >= runset.MaxExtraLoss {
+			r.AddCaveats(b.Scenario, caveat.List{{Kind: caveat.GivenUp, Side: b.Label(), Value: b.Lost}})
+		}
+		for i, e := range b.Effects {
+			const maxDegrees = 1000 // bounds the work for a damaged report
+			df := min(max(e.Seeds-1, 1), maxDegrees)
+			widening := stats.StudentQuantile(rank.Alpha/2/float64(len(r.Best)), df) / stats.StudentQuantile(rank.Alpha/2, df)
+			b.Effects[i].Corrected = map[string]stats.Interval{}
+			for _, m := range r.Metrics {
+				if change, measured := e.Change[m.Name]; measured {
+					b.Effects[i].Corrected[m.Name] = stats.Interval{Mean: change.Mean, Half: change.Half * widening}
+				}
+			}
+		}
+	}
+	m := &r.Metrics[0]
+	for i, l := range r.Leads {
+		first, second := r.Search(l.Scenario, l.First), r.Search(l.Scenario, l.Second)
+		if rank.Negligible(m.Kind(), first.Tuned.Metrics[m.Name].Mean, second.Tuned.Metrics[m.Name].Mean) {
+			r.Leads[i].Reason = Tie
+		}
+	}
+}

@@ -1,0 +1,146 @@
+package charts
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/note"
+	"interleave/reports"
+	"interleave/reports/analysis/dimension"
+	"interleave/reports/render/draw"
+	"interleave/reports/render/overview"
+	"interleave/reports/render/seriesstyle"
+	"interleave/reports/result/fake"
+)
+
+var textElement = regexp.MustCompile(`>([^<]*)</text>`)
+
+// textOf returns the words of an exported figure.
+func textOf(c *Chart) string {
+	canvas, height := c.Figure()
+	var lines []string
+	for _, m := range textElement.FindAllStringSubmatch(canvas.SVG(draw.Width, height, ""), -1) {
+		lines = append(lines, m[1])
+	}
+	return strings.Join(lines, " ")
+}
+
+// A caption must name the value of each swept setting, unless the setting varies within the figure.
+func TestCaptionsNameTheirSettings(t *testing.T) {
+	var results []*reports.Result
+	for _, ops := range []int{4, 16} {
+		for _, network := range []string{"lan", "five-regions"} {
+			for _, scene := range sweep([]string{"2pl", "occ"}, "clients", []string{"8", "16", "32"}).Overview.Scenes {
+				for _, e := range scene.Entries {
+					r := *e.Runs[0]
+					r.Spec = fmt.Appendf(nil, `{"ops":%d,"network":%q,%s`, ops, network, r.Spec[1:])
+					r.Latency.MeanNS = 1e6
+					r.Classes = halfOfHundred("", 0).Classes[:1]
+					r.Classes[0].AttemptsDone = 100
+					results = append(results, &r)
+				}
+			}
+		}
+	}
+	kinds := map[string]bool{}
+	for _, c := range New(overview.New(results)).All() {
+		kinds[c.Kind] = true
+		run := c.Data.Rows[0].Runs[0]
+		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
+		if c.AtBestValues() { // Its x-axis is ops.
+			want[0] = "the optimal number of clients"
+		}
+		switch c.Kind {
+		case "map": // All settings vary within it.
+			want = nil
+		case "time", "reasons", "keys", "over-time", "latency-cdf":
+			want = append(want, "clients "+run.Setting("clients"))
+		}
+		for _, setting := range want {
+			if text := strings.Join(c.Description().Sentences, " "); !strings.Contains(text, setting) || strings.Contains(textOf(&c), setting) {
+				t.Errorf("%s: want %s only in the caption: %s", c.FileName(), setting, text)
+			}
+		}
+	}
+	if len(kinds) != len(Kinds()) {
+		t.Errorf("only %v of %v were drawn", kinds, Kinds())
+	}
+}
+
+func TestEveryFigureMarksAnUnfairRow(t *testing.T) {
+	giveUp := func(r *reports.Result) { r.GivenUp, r.Classes[0].GivenUp = 50, 50 }
+	gaveUp := func(row Row) bool {
+		return slices.ContainsFunc(row.Runs, func(r *reports.Result) bool { return r.GivenUp > 0 })
+	}
+	for _, l := range []dimension.Layout{{}, {X: "protocol"}, {Panels: "protocol"}, {X: "protocol", Panels: "metric"}} {
+		for _, c := range ForPaper(loadSweep(l, giveUp).Overview).All() {
+			text, want := textOf(&c), slices.ContainsFunc(c.Data.Rows, gaveUp)
+			if strings.Contains(text, "OCC †") != want || slices.Contains(c.Description().Caveats, unfairNote) != want {
+				t.Errorf("%s with %+v: want a mark: %v; got %s", c.FileName(), l, want, text)
+			}
+			if regexp.MustCompile(`2pl|occ|2PL †|Gave up|Error bars`).MatchString(text) {
+				t.Errorf("%s with %+v has an identifier, a note or a wrong mark: %s", c.FileName(), l, text)
+			}
+		}
+	}
+}
+
+func TestEveryFigureHasTheChosenWidth(t *testing.T) {
+	position := regexp.MustCompile(`(?:["\d][ML]| x=")([\d.]+)`)
+	for _, l := range []dimension.Layout{{WidthMM: 55}, {WidthMM: 170}, {WidthMM: 55, X: "protocol"}, {WidthMM: 85, Panels: "metric"}} {
+		for _, c := range ForPaper(loadSweep(l, func(*reports.Result) {}).Overview).All() {
+			canvas, height := c.Figure()
+			right, want := 0.0, l.WidthMM*draw.Width/85
+			for _, m := range position.FindAllStringSubmatch(canvas.SVG(c.Width(), height, ""), -1) {
+				x, _ := strconv.ParseFloat(m[1], 64)
+				right = max(right, x)
+			}
+			if c.Width() != want || right < want-1 || right > want+1 {
+				t.Errorf("%s with %+v is %v wide and ends at %v, want %v", c.FileName(), l, c.Width(), right, want)
+			}
+		}
+	}
+}
+
+func TestPanelsShareTheTitleOfTheirYAxis(t *testing.T) {
+	c := ForPaper(loadSweep(dimension.Layout{Panels: "protocol"}, func(*reports.Result) {}).Overview).All()[0]
+	if text := textOf(&c); strings.Count(text, "Throughput") != 1 || strings.Count(c.SVG(), "rotate(-90") != 1 {
+		t.Errorf("want one vertical title in: %s", text)
+	}
+}
+
+func TestAnAblationHasTheColourOfItsProtocol(t *testing.T) {
+	c := ForPaper(sweep([]string{"occ"}, "commit", []string{"two-phase", "parallel"}).Overview).Throughput(nil)
+	if got := strings.Count(c.SVG(), `<g class="`+seriesstyle.Colour(seriesstyle.Of("occ"))); got != 2 {
+		t.Errorf("%d of 2 bars have the colour of occ in %s", got, c.SVG())
+	}
+}
+
+func TestCaptionsCanBeCited(t *testing.T) {
+	runs := []*reports.Result{fake.Point("occ", `"workload":"ycsb","mix":"b"`, 1, 100, 1), fake.Point("2pl", `"workload":"ycsb","mix":"b"`, 1, 9000, 1)}
+	runs[0].Version, runs[1].Version = "0.9.0", "0.9.0"
+	runs[0].AddNotes(note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "validates per shard"}))
+	got := fmt.Sprint(ForPaper(overview.New(runs)).Throughput(nil).Description())
+	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "The model of `occ` validates per shard"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("no %q in %s", want, got)
+		}
+	}
+}
+
+func TestScenesOfTheCaller(t *testing.T) {
+	filtered := sweep([]string{"2pl", "occ"}, "ops", []string{"2", "4"}).Overview
+	filtered.Scenes = filtered.Scenes[1:]
+	scene := &filtered.Scenes[0]
+	scene.Title, scene.Entries = "mine", []overview.Entry{{Name: "own", Runs: scene.Entries[0].Runs}}
+	for _, o := range []*overview.Overview{filtered, {Heads: filtered.Heads, Scenes: filtered.Scenes}} {
+		c := New(o).All()[0]
+		if c.Description().File != "throughput-mine.pdf" || len(c.Data.Rows) != 1 || !strings.Contains(c.Data.CSV(), "4,own,1700,150") {
+			t.Errorf("%s has\n%s", c.FileName(), c.Data.CSV())
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package charts
+
+import (
+	"maps"
+	"slices"
+
+	"interleave/internal/base/note"
+	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/findings"
+	"interleave/reports/render/runtext"
+	"interleave/reports/render/seriesstyle"
+)
+
+// predictions maps the name of each measured series to that of its prediction. It is nil unless all series are in such
+// pairs. A pair has one colour. In every chart, a measurement is a solid line with markers or a filled bar, and a
+// prediction is a dashed line without markers or a hollow bar.
+type predictions map[string]string
+
+func predictionsOf(confs []*configuration) predictions {
+	names := map[*reports.Result]string{}
+	for _, v := range variantsIn(confs...) {
+		for _, r := range v.Runs {
+			names[r] = v.Name
+		}
+	}
+	measured, predicted := runset.Paired(runsIn(confs...))
+	if measured == nil {
+		return nil
+	}
+	pairs := predictions{}
+	for i, r := range measured {
+		pairs[names[r]] = names[predicted[i]]
+	}
+	return pairs
+}
+
+func (p predictions) isPredicted(name string) bool { return p != nil && p[name] == "" }
+
+// styles is seriesstyle.Assign, but gives both series of a pair one colour, and each the line of its kind.
+func (p predictions) styles(protocolOf map[string]string) map[string]int {
+	if p == nil {
+		return seriesstyle.Assign(protocolOf)
+	}
+	simulated, taken := map[string]string{}, map[string]bool{}
+	for _, name := range slices.Sorted(maps.Values(p)) {
+		protocol := protocolOf[name]
+		if taken[protocol] { // Dashes cannot tell the variants of a protocol apart here, so each needs its own colour.
+			protocol = name
+		}
+		simulated[name], taken[protocol] = protocol, true
+	}
+	styles := seriesstyle.Assign(simulated)
+	for measured, predicted := range p { // order: each sets its own keys
+		styles[measured] = seriesstyle.Solid(styles[predicted])
+		styles[predicted] = seriesstyle.Dashed(styles[predicted])
+	}
+	return styles
+}
+
+// barClass returns the class of a protocol's bars.
+func (s *Set) barClass(p Protocol) string {
+	switch {
+	case s.predictions.isPredicted(p.Name):
+		return "bar hollow " + seriesstyle.Line(s.styles[p.Name])
+	case !p.Serializable:
+		return "bar pale"
+	default:
+		return "bar"
+	}
+}
+
+// measurements returns a writer for the measured runs that a chart shows, of which there may be none.
+func (s *subject) measurements() *runtext.Writer {
+	measured := slices.DeleteFunc(runsIn(s.confs...), func(r *reports.Result) bool { return !runset.IsMeasured(r) })
+	return &runtext.Writer{Set: runset.New(measured)}
+}
+
+// disturbances returns the first few notes on what has affected the measurements shown. The caption has all.
+func (s *subject) disturbances() []string {
+	const few = 3
+	found := findings.Writer{}.OfRuns(s.measurements().Set, nil)
+	ofSettings := func(f findings.Finding) bool {
+		return f.Note.Kind == "" || f.Note.Category == note.Caveat || f.Note.Category == note.Ignored
+	}
+	all := slices.Concat(slices.DeleteFunc(found, ofSettings).Sentences(note.SeverityWarning))
+	if len(all) > few+1 {
+		return append(all[:few], itoa(len(all)-few)+" more notes are in the caption")
+	}
+	return all
+}

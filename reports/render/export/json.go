@@ -1,0 +1,42 @@
+package export
+
+import (
+	"encoding/json"
+	"io"
+
+	"interleave/internal/base/note"
+	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/findings"
+	"interleave/reports/render/prose"
+	"interleave/reports/result"
+)
+
+// WriteJSON writes a result file: the runs with their outcomes, their means over seeds, and their crossovers and findings under a ranking.
+func WriteJSON(w io.Writer, by rank.By, results []*result.Result, commit string) error {
+	return WriteFile(w, by, results, result.File{Commit: commit})
+}
+
+// WriteFile is like WriteJSON, and takes from file the fields that do not follow from the runs.
+func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.File) error {
+	if results == nil {
+		results = []*result.Result{}
+	}
+	file.Version, file.Runs = result.FormatVersion, result.WithLosses(results)
+	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, runset.WithoutPredictions(results))
+	if len(results) > 0 {
+		file.Unmeasured = results[0].Unmeasured()
+		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(note.SeverityInfo) {
+			file.Findings = append(file.Findings, result.Finding{Kind: f.Kind, Severity: f.Severity.String(), Scope: f.Scope, Remedy: f.Remedy, Text: prose.Breakable(f.Text)})
+		}
+	}
+	for _, r := range results {
+		file.Outcomes = append(file.Outcomes, result.Outcome{Kind: r.Outcome().Kind(), Symptoms: r.Outcome().Symptoms()})
+	}
+	b, err := json.MarshalIndent(file, "", "  ")
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(append(b, '\n'))
+	return err
+}

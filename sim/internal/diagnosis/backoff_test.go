@@ -1,0 +1,94 @@
+package diagnosis
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/reports/result"
+	"interleave/txnproto"
+	"interleave/txnproto/engine/client"
+	"interleave/txnproto/engine/wire"
+)
+
+func TestShortBackoff(t *testing.T) {
+	const want = "(--backoff-max 100ms) is below a network round trip (286ms): try --backoff-max 3s"
+	aborts := func(reason txnproto.AbortReason) func(*run, float64) {
+		return func(r *run, ratio float64) {
+			r.Settings.RoundTrip = 286 * ms
+			r.result.Aborts = map[string]uint64{reason.String(): 51, "other": 50}
+			r.result.AbortRatio, r.result.WastedWork = ratio, 0.2
+			r.result.Classes[0].OpsMean = 3
+		}
+	}
+	threshold(t, want, 0.96, 0.97, aborts(txnproto.NoWait))
+	thrashing := threshold(t, want, 0.79, 0.8, aborts(txnproto.TSOrder))
+	expect(t, "", thrashing, func(r *run) { r.result.Aborts["other"]++ })
+	expect(t, "", thrashing, func(r *run) { r.result.WastedWork = 0.19 })
+	expect(t, "", thrashing, func(r *run) { r.result.Classes[0].OpsMean = 2.9 })
+	expect(t, "", thrashing, func(r *run) { r.result.Verdict = result.VerdictLivelocked })
+	threshold(t, "try --backoff-max 3s", 286*ms, 285*ms, func(r *run, d time.Duration) { thrashing(r); r.Settings.BackoffMax = d })
+	expect(t, "(--backoff 1ms) is below a network round trip (286ms): try --retry exponential --backoff-max 3s",
+		thrashing, func(r *run) { r.Settings.Retry = client.RetryFixed })
+	expect(t, "try --backoff 300ms --backoff-max 3s", thrashing, func(r *run) { r.Settings.Backoff = 0 })
+}
+
+func TestCappedBackoff(t *testing.T) {
+	capped := threshold(t, "exceeds --backoff-max 9ms", 10*ms, 9*ms, func(r *run, d time.Duration) {
+		r.Settings.Retry, r.Settings.BackoffMax = client.RetryAdaptive, d
+		r.result.AbortedAttempts = 1
+	})
+	expect(t, "", capped, func(r *run) { r.Settings.Retry = client.RetryExponential })
+	expect(t, "", capped, func(r *run) { r.result.AbortedAttempts = 0 })
+}
+
+func TestCappedExponentialBackoff(t *testing.T) {
+	// The backoffs are 30, 60 and 120 ms, so the cap first matters before the fourth attempt.
+	capped := threshold(t, "starts at 30ms, and retry 3 would exceed --backoff-max 100ms", 3, 4, func(r *run, attempts int64) {
+		r.Settings.Backoff, r.Settings.Changed = 30*ms, []string{"backoff"}
+		r.Settings.Policies.Backoff.Factor = 2
+		r.result.AbortedAttempts, r.result.Attempts.Max = 3, attempts
+	})
+	expect(t, "", capped, func(r *run) { r.Settings.Changed = nil })
+	expect(t, "", capped, func(r *run) { r.Settings.Changed = []string{"backoff", "backoff-max"} })
+	expect(t, "", capped, func(r *run) { r.Settings.Retry = client.RetryFixed })
+	threshold(t, "retry 3", 0, 1, func(r *run, givenUp uint64) {
+		capped(r)
+		r.Settings.MaxAttempts, r.result.Attempts.Max, r.result.GivenUp = 4, 1, givenUp
+	})
+	flat := threshold(t, "cannot grow, because it starts at --backoff-max 100ms", 99*ms, 100*ms, func(r *run, first time.Duration) {
+		capped(r)
+		r.Settings.Backoff, r.result.Attempts.Max = first, 2
+	})
+	expect(t, "", flat, func(r *run) { r.Settings.Policies.Backoff.Factor = 1 })
+}
+
+func TestLateRetries(t *testing.T) {
+	// The backoffs add up to 200 ms, a fifth of the window. With 50 aborts, each is 0.4 of the mean latency.
+	late := threshold(t, "use --retry immediate without --backoff", 51, 50, func(r *run, aborts uint64) {
+		r.Protocol.AwaitsRetries, r.Settings.Changed = true, []string{"backoff"}
+		r.result.AbortedAttempts = aborts
+		r.spend(wire.PartBackoff, 2)
+	})
+	expect(t, "", late, func(r *run) { r.Protocol.AwaitsRetries = false })
+	threshold(t, "wait for each retry", 0, 1, func(r *run, n uint64) {
+		late(r)
+		r.result.WindowNS++
+		r.Settings.MaxAttempts, r.result.GivenUp = 5, n
+	})
+}
+
+func TestLivelockAdvice(t *testing.T) {
+	for want, change := range map[string]func(*Settings){
+		"try --mpl 2":                     func(s *Settings) { s.Clients = 3 },
+		"try --mpl 1":                     func(s *Settings) { s.MPL = 2 },
+		"try --retry exponential --mpl 2": func(s *Settings) { s.Retry = client.RetryImmediate },
+		"try --retry exponential":         func(s *Settings) { s.Retry, s.Clients = client.RetryImmediate, 2 },
+	} {
+		s := &healthy().Settings
+		change(s)
+		if got := LivelockAdvice(s).String(); !strings.HasSuffix(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}

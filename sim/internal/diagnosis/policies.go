@@ -1,0 +1,48 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"interleave/internal/base/note"
+	"interleave/internal/base/registry"
+	"interleave/txnproto/engine/wire"
+)
+
+// notePriorities says which parts of the run ignore the priorities of its classes.
+func (r *run) notePriorities() {
+	// Below this share of the latency, the order of the queue is of little use to any class.
+	const longQueue = 0.05
+	if !r.Used.Priorities {
+		return
+	}
+	order := r.Settings.Policies.Admission
+	byArrival := order == "fifo" || registry.Is(registry.Admission, order, "lifo")
+	// Nothing tells whether another module's policy reads them.
+	policyMayUse := !byArrival && r.Used.Policies.Reordered || slices.ContainsFunc(r.Extensions, func(e registry.Extension) bool { return e.Kind.IsPolicy() })
+	if !r.Protocol.Priorities && !policyMayUse {
+		r.note(note.PrioritiesIgnored, note.Args{})
+	}
+	if hasQueue := r.Settings.MPL > 0 || r.Settings.Rate > 0; hasQueue && byArrival && r.share(wire.PartAdmission) >= longQueue {
+		r.note(note.QueueIgnoresPriorities, note.Args{Changes: note.Changes{}.Set("admission-order", "priority")})
+	}
+}
+
+// notePolicies records what the policies get for free: key hints, and the time to decide. A comparison makes a caveat of
+// that. The built-in policies take no hints.
+func (r *run) notePolicies() {
+	for _, p := range r.Settings.Policies.Selected() {
+		registered := slices.ContainsFunc(r.Extensions, func(e registry.Extension) bool { return e.Kind.IsPolicy() && e.Name == p.Name })
+		switch args := (note.Args{Subject: p.Name}); {
+		case !registered:
+		case !p.Hints:
+			r.note(note.FreeDecisions, args)
+		case r.Used.Policies.Hinted:
+			r.note(note.KeyHints, args)
+		default:
+			r.note(note.NoKeyHints, args)
+		}
+	}
+	if r.Used.Policies.Hinted && r.Settings.Policies.FreshKeys && r.result.AbortedAttempts > 0 {
+		r.note(note.RetriesWithoutHints, note.Args{})
+	}
+}

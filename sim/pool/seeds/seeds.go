@@ -1,0 +1,41 @@
+// Package seeds groups the runs that differ only in their seed. Such runs are repetitions of one configuration.
+package seeds
+
+import (
+	"slices"
+
+	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/rank"
+	"interleave/sim/spec"
+)
+
+// Key returns a text that is equal for runs that differ only in their seed.
+func Key(r spec.Run) string {
+	r.Seed = 0
+	return r.Identity()
+}
+
+// Group returns the runs of each configuration. The groups are in the order of their first runs.
+func Group(runs []spec.Run) (groups [][]spec.Run) {
+	index := map[string]int{}
+	for _, r := range runs {
+		key := Key(r)
+		if _, known := index[key]; !known {
+			index[key], groups = len(groups), append(groups, nil)
+		}
+		groups[index[key]] = append(groups[index[key]], r)
+	}
+	return groups
+}
+
+// Possible returns all runs that automatic seeds may add to the first ones, after those. That is the order of their results.
+func Possible(first []spec.Run) []spec.Run {
+	all := slices.Clone(first)
+	for _, row := range Group(first) {
+		for seed := rng.Seed(rank.FirstSeeds + 1); seed <= rank.MostSeeds; seed++ {
+			all = append(all, row[0].Clone())
+			all[len(all)-1].Seed = seed
+		}
+	}
+	return all
+}

@@ -1,0 +1,104 @@
+package store
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/units"
+	"interleave/reports/analysis/rank"
+	"interleave/sim/pool/seeds"
+	"interleave/sim/spec"
+)
+
+// Expand returns the runs of a spec that is stored in a directory. With automatic seeds, they include the added runs that the
+// directory has, so reading it does not depend on the rule that chose them.
+func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
+	runs, err := s.Expand()
+	if err != nil {
+		return nil, err
+	}
+	if !s.HasAutoSeeds() {
+		return withoutMerged(dir, s, runs), nil
+	}
+	possible := seeds.Possible(runs)
+	names, _, err := LocateRuns(dir, possible)
+	for i := len(runs); i < len(names); i++ {
+		if names[i] != "" {
+			runs = append(runs, possible[i])
+		}
+	}
+	return runs, err
+}
+
+// withoutMerged leaves out the runs for which a directory has one file in common. Version 0.10 stored a single run for all
+// values of a parameter without effect.
+func withoutMerged(dir string, s *spec.Spec, runs []spec.Run) []spec.Run {
+	if s.Get("version") != "0.10.0" {
+		return runs
+	}
+	names, _, err := LocateRuns(dir, runs)
+	if err != nil { // The caller reports it when it looks for the files.
+		return runs
+	}
+	hasFile := map[string]bool{}
+	for i, name := range names {
+		if name != "" {
+			hasFile[runs[i].ExperimentKey()] = true
+		}
+	}
+	var kept []spec.Run
+	for i, name := range names {
+		if name != "" || !hasFile[runs[i].ExperimentKey()] {
+			kept = append(kept, runs[i])
+		}
+	}
+	return kept
+}
+
+// impliedRuns adds to the runs of Expand those that they imply, because a row with automatic seeds gets all seeds up to a look
+// of the sequential test.
+func impliedRuns(stored []spec.Run) []spec.Run {
+	var first []spec.Run
+	lastSeed := map[string]int{} // by row
+	for _, r := range stored {
+		if r.Seed <= rank.FirstSeeds {
+			first = append(first, r)
+		}
+		row := seeds.Key(r)
+		lastSeed[row] = max(lastSeed[row], rank.NextSeeds(int(r.Seed)-1))
+	}
+	return slices.DeleteFunc(seeds.Possible(first), func(r spec.Run) bool { return int(r.Seed) > lastSeed[seeds.Key(r)] })
+}
+
+// Settle replaces the possible runs of a sweep with automatic seeds by those that it has chosen. An earlier sweep may have stored
+// others. If the directory now has this sweep's spec, they are archived, so that Expand finds the same runs.
+func (s *Sweep) Settle(chosen []spec.Run) error {
+	possible := s.Runs
+	s.Runs = chosen
+	if s.Dir == "" {
+		return nil
+	}
+	held := atomicfile.Lock(s.Dir)
+	defer held.Close()
+	if text, err := ReadText(filepath.Join(s.Dir, SpecFile)); err != nil || string(text) != s.Spec.YAML() {
+		return nil
+	}
+	_, others, err := SplitRuns(s.Dir, chosen)
+	if err != nil {
+		return err
+	}
+	own, _, err := SplitRuns(s.Dir, possible)
+	unused := slices.DeleteFunc(others, func(name string) bool { return !slices.Contains(own, name) })
+	if err != nil || len(unused) == 0 {
+		return err
+	}
+	to, err := archive(s.Dir, ArchiveName(BuildOf(filepath.Join(s.Dir, unused[0]))), unused)
+	if err != nil {
+		return exit.Badf("out: cannot preserve the stored runs: %w", atomicfile.WithAdvice(err, "want another directory"))
+	}
+	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because the automatic seeds do not include them\n", units.Plural(len(unused), "run"), to)
+	return nil
+}
