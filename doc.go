@@ -45,5 +45,6 @@
 //   - [interleave/sim/stepwise] executes a schedule under a protocol.
 //   - [interleave/txnproto/history] reads, writes and checks histories.
 //
-// All other public packages are kept for compatibility, and their comments say what to use instead.
+// Any other package is importable only because the module's folders need each other. It can change in every release.
+// ARCHITECTURE.md describes those folders.
 package interleave
