@@ -277,7 +277,7 @@ func (b *benchBase) readLoad(phase *element, types []transactionType) (l load) {
 	}
 	l.terminals = b.number(phase, "active_terminals", integers(1, max(terminals, 1)), terminals)
 	if b.overridden("clients") {
-		l.terminals = b.largest("clients")
+		l.terminals = b.givenNumber("clients")
 	} else if b.runsTPCC() && l.terminals < terminals {
 		b.approximatef("the %s active terminals divide all warehouses and districts, whereas BenchBase reserves a part for the idle ones", format(l.terminals))
 	}

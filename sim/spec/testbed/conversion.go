@@ -142,23 +142,17 @@ func (c *conversion) setOneServer(shards int64) {
 // setShards sets the number of shards, and notes if the user has added nodes that would have none.
 func (c *conversion) setShards(shards int64) {
 	c.set("shards", shards)
-	if !c.overridden("shards") && !c.replicated() && c.largest("machines") > float64(shards) {
+	if !c.overridden("shards") && !c.replicated() && c.givenNumber("machines") > float64(shards) {
 		c.approximatef("%v does not change the file's number of shards, %d, so some nodes are idle: give %v too",
 			message.Setting("nodes"), shards, message.Setting("shards"))
 	}
 }
 
-// numbers returns the values that the user has given for a setting.
-func (c *conversion) numbers(key string) (values []float64) {
-	for _, text := range c.overrides[key] {
-		n, _ := strconv.ParseFloat(text, 64) // The spec has validated it.
-		values = append(values, n)
-	}
-	return values
+// givenNumber returns the number that the user has given for a setting, or 0.
+func (c *conversion) givenNumber(key string) float64 {
+	n, _ := strconv.ParseFloat(strings.Join(c.overrides[key], ","), 64) // The spec has validated it.
+	return n
 }
-
-// largest returns the largest number that the user has given for a setting, or 0.
-func (c *conversion) largest(key string) float64 { return slices.Max(append(c.numbers(key), 0)) }
 
 // longRequests is the number of requests from which a run is slow to simulate.
 const longRequests = 100_000
@@ -166,7 +160,7 @@ const longRequests = 100_000
 // setClients sets the number of clients, unless the user has, and returns the number that applies.
 func (c *conversion) setClients(clients int64) float64 {
 	if c.overridden("clients") {
-		return c.largest("clients")
+		return c.givenNumber("clients")
 	}
 	c.set("clients", clients)
 	return float64(clients)
@@ -183,19 +177,16 @@ func (c *conversion) setDuration(warmup, measured time.Duration, rate float64) {
 	c.allowLength(total, rate)
 }
 
-// longest returns the longest duration that the user has given for a setting, or 0.
-func (c *conversion) longest(key string) (most time.Duration) {
-	for _, text := range c.overrides[key] {
-		d, _ := time.ParseDuration(text) // The spec has validated it.
-		most = max(most, d)
-	}
-	return most
+// givenDuration returns the duration that the user has given for a setting, or 0.
+func (c *conversion) givenDuration(key string) time.Duration {
+	d, _ := time.ParseDuration(strings.Join(c.overrides[key], ",")) // The spec has validated it.
+	return d
 }
 
 // setWarmup sets the warm-up, unless the user has or it is 0, and returns the one that applies.
 func (c *conversion) setWarmup(warmup time.Duration) time.Duration {
 	if c.overridden("warmup") {
-		return c.longest("warmup")
+		return c.givenDuration("warmup")
 	}
 	if warmup > 0 {
 		c.set("warmup", warmup)
@@ -205,7 +196,7 @@ func (c *conversion) setWarmup(warmup time.Duration) time.Duration {
 
 // allowLength marks a long run, and raises the limit on its virtual time.
 func (c *conversion) allowLength(total time.Duration, rate float64) {
-	if given := c.largest("rate"); given > 0 {
+	if given := c.givenNumber("rate"); given > 0 {
 		rate = given
 	} else if c.overridden("think", "network", "regions") {
 		rate = 0 // the estimate does not apply

@@ -43,7 +43,7 @@ func (d deneva) convert() partitioning {
 		spread.txnShards, spread.zipfian = d.setYCSB(partitions)
 		d.selectAtomicWrites(protocols)
 		if d.overridden(txnShardsKey) {
-			spread.txnShards = max(1, int64(slices.Min(d.numbers(txnShardsKey))))
+			spread.txnShards = max(1, int64(d.givenNumber(txnShardsKey)))
 		}
 	}
 	if slices.Contains(workloads, "tpcc") {

@@ -10,18 +10,14 @@ import (
 
 // This file makes the values that a header derives from a macro follow the flag that overrides the macro.
 
-// follow redefines a macro as the user's value of a setting, divided by per and rounded up. Of several values, it
-// takes the largest.
+// follow redefines a macro as the user's value of a setting, divided by per and rounded up.
 func (h *header) follow(name, key string, per int64) {
-	n := h.largest(key)
+	n := h.givenNumber(key)
 	if n == 0 {
 		return
 	}
 	h.reportCondition(name, key)
 	h.source.macros[name] = &macro{body: format(math.Ceil(n / float64(per))), used: true}
-	if len(h.overrides[key]) > 1 {
-		h.approximatef("with the defaults of this version, what depends on %s follows the largest value of %v in all runs", name, reference(key))
-	}
 }
 
 // reportCondition notes that an #if has used the file's value of a macro that the user overrides.

@@ -156,9 +156,9 @@ func (f forks) reportSingleWriter() {
 func (f forks) copies() int64 {
 	const defaultReplicas = 3
 	if f.replicated() && f.replicas == 0 {
-		return cmp.Or(int64(f.largest("replicas")), defaultReplicas)
+		return cmp.Or(int64(f.givenNumber("replicas")), defaultReplicas)
 	}
-	return cmp.Or(int64(f.largest("replicas")), 1+f.replicas)
+	return cmp.Or(int64(f.givenNumber("replicas")), 1+f.replicas)
 }
 
 // reportYCSBPartitions follows the order of precedence in gen_requests_zipf.

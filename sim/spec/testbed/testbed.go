@@ -156,7 +156,7 @@ type Setting struct {
 // of the file that apply: with the workload tpcc, for example, a header's TPC-C macros are read. A number
 // replaces the macro that it corresponds to, so that the values derived from that macro follow it. A key without
 // values is a setting that the user has only restated, which affects nothing but the notes. A sweep is converted for
-// each of its rows, so only the seed has several values, except under the defaults of versions before 0.8.
+// each of its rows, so only the seed has several values.
 type Overrides map[string][]string
 
 // Origin describes the configuration of a testbed from which a spec was read.

@@ -64,7 +64,7 @@ func (b *benchBase) readWorks(types []transactionType) []work {
 	}
 	if b.err == nil && b.overridden("duration") {
 		shortest := slices.MinFunc(works, func(a, b work) int { return cmp.Compare(a.time, b.time) })
-		if scale(shortest.time, combine(works).time, b.longest("duration")-b.longest("warmup")) <= time.Millisecond {
+		if scale(shortest.time, combine(works).time, b.givenDuration("duration")-b.givenDuration("warmup")) <= time.Millisecond {
 			b.failf(0, "%v is too short for phase %d: want over 1ms for each", message.Setting("duration"), shortest.number)
 		}
 	}
@@ -121,13 +121,13 @@ func (b *benchBase) setPhases(works []work) {
 	run := combine(works)
 	b.setWorkload(running(run.types))
 	b.setLoad(run.load, running(run.types))
-	warmup, total := b.seconds(works[0].element, "warmup", 0), b.longest("duration")
+	warmup, total := b.seconds(works[0].element, "warmup", 0), b.givenDuration("duration")
 	if total == 0 {
 		warmup = b.setWarmup(warmup)
 		total = warmup + run.time
 		b.allowLength(total, run.expected)
 	} else {
-		warmup = b.longest("warmup")
+		warmup = b.givenDuration("warmup")
 		b.approximatef("the phases keep their proportions, but are scaled to fit %v", message.Setting("duration"))
 	}
 	var texts []string
@@ -162,7 +162,7 @@ func (b *benchBase) weightChanges(w, run work) (changes []string) {
 }
 
 func (b *benchBase) loadChanges(w, run work) (changes []string) {
-	open := run.rate > 0 || b.largest("rate") > 0
+	open := run.rate > 0 || b.givenNumber("rate") > 0
 	if w.terminals < run.terminals && open {
 		b.approximatef("<active_terminals> cannot change in an open loop, so every phase has %s terminals", format(run.terminals))
 	} else if w.terminals < run.terminals {
