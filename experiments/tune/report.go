@@ -7,7 +7,6 @@ import (
 
 	"interleave/experiments/internal/racing"
 	"interleave/experiments/search"
-	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
@@ -106,10 +105,10 @@ func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configura
 		k := g.constraints[i]
 		out := tunereport.Check{
 			Constraint: g.texts[i], Value: m.Means[k.Metric], Bound: check.Bound,
-			Met: check.Holds, Significant: s.significant(g, m, i), Format: units.Percent,
+			Met: check.Holds, Significant: s.significant(g, m, i),
 		}
 		if k.Metric < len(g.metrics) {
-			out.Metric, out.Format = g.metrics[k.Metric].String(), g.metrics[k.Metric].Format
+			out.Metric = g.metrics[k.Metric].String()
 		}
 		if k.Of == racing.OfBest {
 			out.BestCommand = s.command(s.outcome.References[i])

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"interleave/internal/base/reportjson"
-	"interleave/internal/base/units"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
@@ -32,7 +31,6 @@ func restore(r *Report) error {
 	if len(r.Metrics) < 2 || len(r.Best) == 0 {
 		return fmt.Errorf("metrics has %d entries and best has %d: want at least 2 and 1", len(r.Metrics), len(r.Best))
 	}
-	formats := map[string]func(float64) string{"": units.Percent} // of the safeguard on lost requests
 	known := result.KnownMetrics()
 	for i := range r.Metrics {
 		stored := &r.Metrics[i]
@@ -43,7 +41,7 @@ func restore(r *Report) error {
 		if stored.Unit == Time { // the name of an unknown counter does not tell
 			m.Unit = metric.Time
 		}
-		stored.Title, stored.Format, formats[stored.Name] = cmp.Or(stored.Title, m.Title()), m.Format, m.Format
+		stored.Title, stored.Format = cmp.Or(stored.Title, m.Title()), m.Format
 	}
 	for i := range r.Best {
 		b := &r.Best[i]
@@ -61,9 +59,9 @@ func restore(r *Report) error {
 			if c.Rejected == "" && slices.ContainsFunc(r.Metrics, lacks) {
 				return fmt.Errorf("best %d: a metric of a configuration is missing or negative", i+1)
 			}
-			for k := range c.Checks {
-				if c.Checks[k].Format = formats[c.Checks[k].Metric]; c.Checks[k].Format == nil {
-					return fmt.Errorf("best %d: a constraint is on %q, which is not in metrics", i+1, c.Checks[k].Metric)
+			for _, check := range c.Checks {
+				if check.Metric != "" && r.MetricOf(check) == nil {
+					return fmt.Errorf("best %d: a constraint is on %q, which is not in metrics", i+1, check.Metric)
 				}
 			}
 		}

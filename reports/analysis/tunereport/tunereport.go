@@ -145,14 +145,21 @@ type Configuration struct {
 
 // Check is the outcome of a constraint on the fresh seeds.
 type Check struct {
-	Constraint  string               `json:"constraint"`             // the text of the constraint
-	Metric      string               `json:"metric,omitempty"`       // the metric that it bounds
-	Value       float64              `json:"value"`                  // the mean over the fresh seeds
-	Bound       float64              `json:"bound"`                  // the bound, as an absolute value
-	Met         bool                 `json:"met"`                    // whether the mean meets the bound
-	Significant bool                 `json:"significant"`            // whether the mean differs significantly from the bound
-	BestCommand string               `json:"best_command,omitempty"` // the command that repeats the best value of a relative bound
-	Format      func(float64) string `json:"-"`
+	Constraint  string  `json:"constraint"`             // the text of the constraint
+	Metric      string  `json:"metric,omitempty"`       // the metric that it bounds
+	Value       float64 `json:"value"`                  // the mean over the fresh seeds
+	Bound       float64 `json:"bound"`                  // the bound, as an absolute value
+	Met         bool    `json:"met"`                    // whether the mean meets the bound
+	Significant bool    `json:"significant"`            // whether the mean differs significantly from the bound
+	BestCommand string  `json:"best_command,omitempty"` // the command that repeats the best value of a relative bound
+}
+
+// MetricOf returns the metric that a check bounds. It returns nil for the safeguard on the share of lost requests.
+func (r *Report) MetricOf(c Check) *Metric {
+	if i := slices.IndexFunc(r.Metrics, func(m Metric) bool { return m.Name == c.Metric }); i >= 0 {
+		return &r.Metrics[i]
+	}
+	return nil
 }
 
 // Effect compares the tuned configuration with one in which a single setting is reset to its default.

@@ -58,7 +58,7 @@ func (w writer) parts(group []*tunereport.Best) (all []answer.Part) {
 		}
 	}
 	for _, b := range group {
-		all = append(all, answer.Part{Heading: w.name(Name(b)) + ": " + effort(b), Texts: constraints(b), Table: effects(w.Report, b), Command: b.Command})
+		all = append(all, answer.Part{Heading: w.name(Name(b)) + ": " + effort(b), Texts: constraints(w.Report, b), Table: effects(w.Report, b), Command: b.Command})
 	}
 	return all
 }
@@ -256,23 +256,27 @@ func remarks(r *tunereport.Report, b *tunereport.Best, wording message.Renderer)
 }
 
 // constraints gives the outcome of each constraint.
-func constraints(b *tunereport.Best) (lines []string) {
+func constraints(r *tunereport.Report, b *tunereport.Best) (lines []string) {
 	for i, c := range b.Tuned.Checks {
-		line := c.Constraint + ": " + checkText(c)
+		line := c.Constraint + ": " + checkText(r, c)
 		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
-			line += ". Default: " + checkText(b.Default.Checks[i])
+			line += ". Default: " + checkText(r, b.Default.Checks[i])
 		}
 		lines = append(lines, line)
 	}
 	return lines
 }
 
-func checkText(c tunereport.Check) string {
+func checkText(r *tunereport.Report, c tunereport.Check) string {
 	outcome := map[bool]string{true: "met", false: "missed"}[c.Met]
 	if !c.Significant {
 		outcome += ", within the noise"
 	}
-	return fmt.Sprintf("%s (%s, bound %s)", outcome, c.Format(c.Value), c.Format(c.Bound))
+	format := units.Percent
+	if m := r.MetricOf(c); m != nil {
+		format = m.Format
+	}
+	return fmt.Sprintf("%s (%s, bound %s)", outcome, format(c.Value), format(c.Bound))
 }
 
 // whyDiscarded explains why the configuration that the search chose was discarded after it was measured on fresh
@@ -284,7 +288,7 @@ func whyDiscarded(r *tunereport.Report, b *tunereport.Best) string {
 	}
 	for _, c := range b.Discarded.Checks {
 		if !c.Met {
-			return "was not confirmed on fresh seeds: " + c.Constraint + " was " + checkText(c)
+			return "was not confirmed on fresh seeds: " + c.Constraint + " was " + checkText(r, c)
 		}
 	}
 	return "showed no gain over the default on fresh seeds (" + Value(&r.Metrics[0], b.Discarded) + ")"
