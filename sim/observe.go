@@ -46,7 +46,7 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 
 func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 	return diagnosis.Settings{
-		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !s.Changes(name) }),
+		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !s.Chooses(name) }),
 		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication, WaitClause: s.WaitClause(),
 		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
 		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
@@ -57,7 +57,7 @@ func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
 		CPUMessage: s.CPUMessage, CPULog: s.CPULog, CPUs: s.CPUs, CPUSharing: s.CPUSharing(), LogSyncs: s.LogSyncs, ParallelDisk: s.LogDisk().Parallel,
 		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
-		FormerLocalLatency: s.HasFormerDefault("local-latency"), SQL: registry.Is(registry.Workload, s.Workload, "sql"),
+		SQL: registry.Is(registry.Workload, s.Workload, "sql"),
 	}
 }
 

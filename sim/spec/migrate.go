@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
+	"interleave/internal/base/shell"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/engine/policies"
 )
@@ -20,43 +21,51 @@ import (
 type migration struct {
 	// retired names the retired settings that the text gives.
 	retired []string
+	// retiredValues has the values of those that it gives as keys, for the conditions that test them.
+	retiredValues map[string][]string
+	// hasConditionals is set if the text has conditional settings, until Spec.migrate has rewritten them.
+	hasConditionals bool
 	// calvinCommit has the values of the parameter calvin.commit, under the key commit, until Spec.migrate has moved them.
 	calvinCommit assignments
 }
 
 var assignedWord = regexp.MustCompile(`\s+[\w-]+=\S+`)
 
-// withoutRetired returns the texts of a setting without their references to retired settings, which it notes. It
-// returns nothing for a retired setting itself.
-func (m *migration) withoutRetired(name string, texts []string, n *notes) (kept []string) {
-	drop := func(setting, values string) {
-		m.retired = append(m.retired, setting)
-		for value := range strings.SplitSeq(values, ",") {
-			// Any value of collapse-guard selected the former stopping rule.
-			if value = input.Unquote(strings.TrimSpace(value)); value != settingtable.Default(setting) || setting == collapseGuardName {
-				n.addFormerRule(setting + "=" + input.Printable(value))
-			}
+// drop notes that a retired setting is ignored, and returns the values in its text.
+func (m *migration) drop(setting, text string, n *notes) (values []string) {
+	m.retired = append(m.retired, setting)
+	for value := range strings.SplitSeq(text, ",") {
+		value = input.Unquote(strings.TrimSpace(value))
+		// Any value of collapse-guard selected the former stopping rule.
+		if value != settingtable.Default(setting) || setting == collapseGuardName {
+			n.addFormerRule(setting + "=" + input.Printable(value))
 		}
+		values = append(values, value)
 	}
+	return values
+}
+
+// withoutRetired returns the texts of a setting without their references to retired settings, which it notes. It
+// returns nothing for a retired setting itself. Conditional settings depend on the others, so they are left for Spec.migrate.
+func (m *migration) withoutRetired(name string, texts []string, n *notes) (kept []string) {
+	m.hasConditionals = m.hasConditionals || name == conditionalName
 	dropWord := func(word string) string {
 		setting, value, _ := strings.Cut(strings.TrimSpace(word), "=")
 		if !settingtable.IsRetired(setting) {
 			return word
 		}
-		drop(setting, value)
+		m.drop(setting, value, n)
 		return ""
 	}
 	for _, text := range texts {
 		switch {
 		case settingtable.IsRetired(name):
-			drop(name, text)
+			if m.retiredValues == nil {
+				m.retiredValues = map[string][]string{}
+			}
+			m.retiredValues[name] = append(m.retiredValues[name], m.drop(name, text, n)...)
 		case name == rowsName:
 			kept = append(kept, assignedWord.ReplaceAllStringFunc(text, dropWord))
-		case name == conditionalName && strings.Contains(text, conditionalArrow):
-			when, then, _ := strings.Cut(text, conditionalArrow)
-			if rest := assignedWord.ReplaceAllStringFunc(then, dropWord); rest != "" || then == "" {
-				kept = append(kept, when+conditionalArrow+rest)
-			}
 		case name == togetherName || name == "x" || name == "panels":
 			if others := slices.DeleteFunc(strings.Split(text, ","), settingtable.IsRetired); len(others) > 0 {
 				kept = append(kept, strings.Join(others, ","))
@@ -90,6 +99,7 @@ func (s *Spec) noteFormerRules(runs []Run) {
 // migrate rewrites the assignments that would describe another experiment in this release. Doing so again changes nothing,
 // so a printed spec can keep its version. It leaves invalid settings for Expand to report.
 func (s *Spec) migrate() {
+	s.migrateConditionals()
 	s.moveCalvinCommit()
 	switch s.given.version() {
 	case "0.1.0", "0.2.0", "0.3.0", "0.4.0":
@@ -101,6 +111,110 @@ func (s *Spec) migrate() {
 	case "0.6.0":
 		s.keepUnnamedRuns()
 	}
+}
+
+// migrateConditionals removes the retired settings and calvinCommit from the stored conditional settings.
+func (s *Spec) migrateConditionals() {
+	entry, ok := s.given[conditionalName]
+	if !ok || !s.migration.hasConditionals {
+		return
+	}
+	s.migration.hasConditionals = false
+	var kept []string
+	for _, text := range entry.values {
+		kept = append(kept, s.migrateConditional(text, entry.source)...)
+	}
+	s.given[conditionalName] = assignment{values: kept, source: entry.source}
+	if kept == nil {
+		delete(s.given, conditionalName)
+	}
+}
+
+// migrateConditional returns the entries that replace one.
+func (s *Spec) migrateConditional(text string, from source) (entries []string) {
+	words := shell.Split(text)
+	arrow := slices.Index(words, conditionalArrow)
+	isRemoved := func(word string) bool {
+		key, _, _ := strings.Cut(word, "=")
+		return settingtable.IsRetired(key) || isCalvinCommitKey(key)
+	}
+	if arrow < 1 || arrow == len(words)-1 || !slices.ContainsFunc(words, isRemoved) {
+		return []string{text}
+	}
+	when, canHold := s.migration.currentConditions(words[:arrow])
+	if !canHold {
+		return nil
+	}
+	var then, ofCalvin []string
+	for _, word := range words[arrow+1:] {
+		switch key, value, _ := strings.Cut(word, "="); {
+		case settingtable.IsRetired(key):
+			s.migration.drop(key, value, &s.notes)
+		case !isCalvinCommitKey(key):
+			then = append(then, word)
+		case s.migration.calvinCommit == nil: // The parameter takes precedence if it is given for all runs.
+			ofCalvin = []string{"commit=" + value}
+		}
+	}
+	add := func(when, then []string) {
+		if then != nil {
+			entries = append(entries, joinAssignments(when)+" "+conditionalArrow+" "+joinAssignments(then))
+		}
+	}
+	if when != nil {
+		add(when, then)
+	} else { // An entry needs a condition.
+		for _, protocol := range s.given.valuesOf("protocol") {
+			add([]string{"protocol=" + protocol}, then)
+		}
+	}
+	if !slices.ContainsFunc(when, func(word string) bool { return strings.HasPrefix(word, "protocol=") }) {
+		when = append(when, "protocol=calvin")
+	}
+	if ofCalvin != nil && slices.ContainsFunc(when, func(word string) bool { return strings.EqualFold(word, "protocol=calvin") }) {
+		add(when, ofCalvin)
+		if own := s.given["commit"]; isDefaultCommit(own) && own.source <= from {
+			delete(s.given, "commit") // It would take precedence.
+		}
+	}
+	return entries
+}
+
+// joinAssignments joins NAME=VALUE words, and quotes their values.
+func joinAssignments(words []string) string {
+	quoted := slices.Clone(words)
+	for i, word := range words {
+		if key, value, _ := strings.Cut(word, "="); value != "" {
+			quoted[i] = key + "=" + shell.Quote(value)
+		}
+	}
+	return strings.Join(quoted, " ")
+}
+
+// currentConditions decides the conditions on what no longer exists, and returns the others. Of a sweep of a retired
+// setting, only the runs with the current behaviour remain.
+func (m *migration) currentConditions(words []string) (kept []string, canHold bool) {
+	commits := m.calvinCommit["commit"].values
+	for _, word := range words {
+		key, value, _ := strings.Cut(word, "=")
+		given := strings.Join(m.retiredValues[key], ",")
+		switch {
+		case isCalvinCommitKey(key) && len(commits) > 1: // moveCalvinCommit makes it a sweep of commit.
+			kept = append(kept, "commit="+value)
+			continue
+		case isCalvinCommitKey(key):
+			given = strings.Join(commits, ",")
+		case !settingtable.IsRetired(key):
+			kept = append(kept, word)
+			continue
+		case len(m.retiredValues[key]) > 1:
+			given = settingtable.Default(key)
+		}
+		if !strings.EqualFold(value, given) {
+			return nil, false
+		}
+	}
+	return kept, true
 }
 
 // sweptRuns returns the runs of the spec's own sweep, before its rows and any validation, or nil if it has none.
@@ -210,6 +324,14 @@ func isCalvinCommit(name string) bool {
 	return !slices.ContainsFunc(policies.AllOwners(), func(o policies.Owner) bool { return hasParam(o.Params, name) })
 }
 
+// isCalvinCommitKey is isCalvinCommit for a key of assignments.
+func isCalvinCommitKey(key string) bool {
+	name, isParam := strings.CutPrefix(key, "param.")
+	return isParam && isCalvinCommit(name)
+}
+
+func isDefaultCommit(a assignment) bool { return slices.Equal(a.values, []string{commit.Default}) }
+
 // setCalvinCommit parses values of calvinCommit as those of the setting commit.
 func (m *migration) setCalvinCommit(p parser, texts []string) error {
 	if m.calvinCommit == nil {
@@ -223,10 +345,9 @@ func (m *migration) setCalvinCommit(p parser, texts []string) error {
 func (s *Spec) moveCalvinCommit() {
 	entry, ok := s.migration.calvinCommit["commit"]
 	s.migration.calvinCommit = nil
-	isDefault := func(a assignment) bool { return slices.Equal(a.values, []string{commit.Default}) }
 	own, isGiven := s.given["commit"]
 	protocols := s.given.valuesOf("protocol")
-	if !ok || isDefault(entry) || !slices.Contains(protocols, "calvin") || isGiven && (!isDefault(own) || own.source > entry.source) {
+	if !ok || isDefaultCommit(entry) || !slices.Contains(protocols, "calvin") || isGiven && (!isDefaultCommit(own) || own.source > entry.source) {
 		return
 	}
 	delete(s.given, "commit")

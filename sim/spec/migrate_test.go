@@ -62,7 +62,13 @@ func TestFormerRulesAreDroppedWithOneNote(t *testing.T) {
 }
 
 func TestOnlyStoredTextMayHaveRemovedSettings(t *testing.T) {
-	for _, pair := range [][2]string{{"stopping-rule", "v1"}, {"collapse-guard", "always"}, {"hot-set", "per-client"}, {"param", "calvin.commit=two-phase"}} {
+	for _, pair := range [][2]string{
+		{"stopping-rule", "v1"},
+		{"collapse-guard", "always"},
+		{"hot-set", "per-client"},
+		{"param", "calvin.commit=two-phase"},
+		{"conditional", "stopping-rule=v1 => clients=4"},
+	} {
 		for _, stored := range []bool{false, true} {
 			s := New()
 			firstRun(t, s, "protocol=calvin logic=client")
@@ -94,6 +100,52 @@ func TestCalvinCommitBecomesTheSetting(t *testing.T) {
 	} {
 		if got, _ := migrated(t, "distribution: uniform\nlogic: client\n"+text); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+// Each stored spec is one that release 0.11.0 accepts.
+func TestStoredSpecsKeepTheirExperiments(t *testing.T) {
+	const calvin, both = "protocol: calvin\nlogic: client\n", "protocol: [calvin, 2pl]\nlogic: client\n"
+	for _, c := range []struct{ common, stored, current string }{
+		{both, "conditional: [stopping-rule=v1 => clients=4]", ""},
+		{both, "conditional: [stopping-rule=v2 => clients=4]", ""},
+		{both, "conditional: [stopping-rule= => clients=4]", "clients: 4"},
+		{both, "conditional: [stopping-rule=v1 => clients=4]\nstopping-rule: v1", "clients: 4"},
+		{both, "collapse-guard: always\nconditional: [collapse-guard=always protocol=2pl => clients=4]", "conditional: [protocol=2pl => clients=4]"},
+		{both, "hot-set: [per-client, shared]\nconditional: [hot-set=shared => clients=4, hot-set=per-client => clients=2]", "clients: 4"},
+		{both, "conditional: [\"stopping-rule= => think='2 ms'\"]", "think: 2ms"},
+		{calvin, "conditional: [protocol=calvin => param.calvin.commit=two-phase]", "commit: two-phase"},
+		{calvin, "conditional: [protocol=calvin => param.calvin.commit=two-phase]\ncommit: default", "commit: two-phase"},
+		{calvin, "conditional: [protocol=calvin => param.calvin.commit=two-phase]\nparam: {calvin.commit: default}", ""},
+		{both, "conditional: [protocol=2pl => param.calvin.commit=two-phase]", ""},
+		{
+			both + "clients: [2, 4]\n", "conditional: [clients=2 => param.commit=two-phase think=1ms]",
+			"conditional: [clients=2 => think=1ms, clients=2 protocol=calvin => commit=two-phase]",
+		},
+		{calvin, "param: {calvin.commit: two-phase}\nconditional: [param.calvin.commit=two-phase => clients=4]", "commit: two-phase\nclients: 4"},
+		{
+			calvin, "param: {calvin.commit: [default, two-phase]}\nconditional: [param.calvin.commit=two-phase => clients=4]",
+			"commit: [default, two-phase]\nconditional: [commit=two-phase => clients=4]",
+		},
+		{calvin, "rows: [A = calvin calvin.commit=two-phase]", "commit: two-phase"},
+		{both, "machines: [4, 5]\nconditional: [machines=4 => clients=3]", "nodes: [4, 5]\nconditional: [nodes=4 => clients=3]"},
+		{"protocol: 2pl\nsql: tpcb-like\n", "holds: select true", "invariant: select true"},
+	} {
+		if !strings.Contains(c.common, "sql") {
+			c.common += "distribution: moving-hotspot\n"
+		}
+		want, _ := migrated(t, c.common+c.current)
+		if got, _ := migrated(t, c.common+c.stored); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", c.stored, got, want)
+		}
+	}
+}
+
+func TestAVersionDoesNotChooseItsLocalLatency(t *testing.T) {
+	for settings, want := range map[string]bool{"version=0.6.0": false, "version=0.6.0 local-latency=1us": true, "local-latency=1us": true} {
+		if r := firstRun(t, New(), settings); !r.Changes(localLatencyName) || r.Chooses(localLatencyName) != want {
+			t.Errorf("%s: changed %t and chosen %t, want true and %t", settings, r.Changes(localLatencyName), r.Chooses(localLatencyName), want)
 		}
 	}
 }

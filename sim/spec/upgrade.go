@@ -30,10 +30,13 @@ func upgraderOf(given assignments) upgrader {
 	return u
 }
 
-// HasFormerDefault reports whether a setting has the default that it had in every run of an earlier release.
-func (r *Run) HasFormerDefault(setting string) bool {
-	f, err := fieldNamed(setting)
-	return err == nil && f.baselineDefault() != "" && f.get(r) == f.baselineDefault()
+// Chooses is like Changes, but leaves out the local latency that an earlier version selects. Every run of such a spec
+// has it, whether or not it can have an effect.
+func (r *Run) Chooses(setting string) bool {
+	if f, err := fieldNamed(setting); err == nil && setting == localLatencyName && f.get(r) == f.baselineDefault() {
+		return false
+	}
+	return r.Changes(setting)
 }
 
 func (u upgrader) applies(c *formerDefault, r *Run) bool {

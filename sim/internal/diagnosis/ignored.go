@@ -251,14 +251,10 @@ func (r *run) whyReplicasDoNotMatter() message.Message {
 }
 
 func (r *run) whyNoLocalLatency() message.Message {
-	switch {
-	case r.Settings.FormerLocalLatency: // every spec of an earlier version has it, without having asked for it
-		return nil
-	case !r.Used.Loopback:
+	if !r.Used.Loopback {
 		return message.Text("(no message stayed within a node)")
-	default:
-		return when(r.Settings.Loopback < r.Settings.LocalLatency, "beyond the latency of the network")
 	}
+	return when(r.Settings.Loopback < r.Settings.LocalLatency, "beyond the latency of the network")
 }
 
 func (r *run) whyAdmissionIsImmediate() message.Message {

@@ -36,7 +36,7 @@ func TestIgnoredSettings(t *testing.T) {
 		{"cpu-apply", "no follower", func(r *run) { r.Settings.CPUApply = ms }, func(r *run) { r.Used.FollowerApply = true }},
 		{"gc-interval", "old versions", asIs, func(r *run) { r.Used.GarbageCollection = true }},
 		{"start-spread", "loop is open", func(r *run) { r.Settings.Rate = 1 }, func(r *run) { r.Settings.Rate = 0 }},
-		{"local-latency", "within a node", asIs, func(r *run) { r.Settings.FormerLocalLatency = true }},
+		{"local-latency", "within a node", asIs, func(r *run) { r.Used.Loopback = true }},
 		{"local-latency", "beyond", func(r *run) { r.Used.Loopback, r.Settings.LocalLatency = true, 1 }, func(r *run) { r.Settings.Loopback = 1 }},
 		{"latch", "nothing waited", asIs, func(r *run) { r.Used.LatchWaits = true }},
 		{"retry-discount", "no retry", asIs, func(r *run) { r.Used.RetryDiscount = true }},

@@ -56,11 +56,10 @@ type Settings struct {
 	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply time.Duration
 	CPUMessage, CPULog, Fsync, LocalLatency      time.Duration
 
-	RoundTrip          time.Duration // the longest in the network
-	Loopback           time.Duration // the mean latency within a node, which the network can hold below LocalLatency
-	FormerLocalLatency bool          // LocalLatency is the default of an earlier version
-	ParallelDisk       bool          // the syncs of a log disk overlap
-	SQL                bool          // the workload is the built-in one that runs SQL scripts
+	RoundTrip    time.Duration // the longest in the network
+	Loopback     time.Duration // the mean latency within a node, which the network can hold below LocalLatency
+	ParallelDisk bool          // the syncs of a log disk overlap
+	SQL          bool          // the workload is the built-in one that runs SQL scripts
 }
 
 // Protocol describes the protocol as the run executed it.
