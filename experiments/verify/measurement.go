@@ -21,8 +21,8 @@ import (
 // readMeasurement reads a directory that simulate measure has completed, and checks that its files agree.
 func (e *experiment) readMeasurement() (err error) {
 	unfinished := exit.Badf("%s is unfinished: repeat the simulate measure command to resume it", input.Printable(e.dir))
-	former := store.IsFormerMeasurement(e.dir) && !store.Exists(e.dir, store.SumsFile)
-	if !former {
+	resultsOnly := store.LayoutOf(e.dir).ResultsOnly && !store.Exists(e.dir, store.SumsFile)
+	if !resultsOnly {
 		if !store.Exists(e.dir, store.SumsFile) {
 			return unfinished
 		}
@@ -42,7 +42,7 @@ func (e *experiment) readMeasurement() (err error) {
 		e.add(fmt.Sprintf("run %d of %s", i+1, store.ResultsFile), r)
 	}
 	switch {
-	case former: // It has no other file with its results.
+	case resultsOnly:
 		return nil
 	case len(results[0].Unmeasured()) > 0:
 		return unfinished

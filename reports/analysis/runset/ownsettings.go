@@ -44,7 +44,7 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 		return !splits(setting, []string{"protocol"}, s.Results)
 	case setting == "admission": // it applies only to stored procedures
 		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
-	case setting == "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
+	case setting == "leaders": // as a default, by-node is only in the runs whose placement it changes
 		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
 			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
 	case setting == "followers" || setting == "loss-recovery" || setting == "retransmit-timeout": // only some networks use them

@@ -33,31 +33,6 @@ func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 	return runs, err
 }
 
-// withoutMerged leaves out the runs for which a directory has one file in common. Version 0.10 stored a single run for all
-// values of a parameter without effect.
-func withoutMerged(dir string, s *spec.Spec, runs []spec.Run) []spec.Run {
-	if s.Get("version") != "0.10.0" {
-		return runs
-	}
-	names, _, err := LocateRuns(dir, runs)
-	if err != nil { // The caller reports it when it looks for the files.
-		return runs
-	}
-	hasFile := map[string]bool{}
-	for i, name := range names {
-		if name != "" {
-			hasFile[runs[i].ExperimentKey()] = true
-		}
-	}
-	var kept []spec.Run
-	for i, name := range names {
-		if name != "" || !hasFile[runs[i].ExperimentKey()] {
-			kept = append(kept, runs[i])
-		}
-	}
-	return kept
-}
-
 // impliedRuns adds to the runs of Expand those that they imply, because a row with automatic seeds gets all seeds up to a look
 // of the sequential test.
 func impliedRuns(stored []spec.Run) []spec.Run {

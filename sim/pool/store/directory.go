@@ -208,10 +208,7 @@ func plannedIn(dir string) []spec.Run {
 
 // SpecIn returns the spec of the comparison in a directory, if there is one.
 func SpecIn(dir string) *spec.Spec {
-	name := SpecFile
-	if IsFormerMeasurement(dir) {
-		name = CalibratedFile
-	}
+	name := LayoutOf(dir).SpecFile
 	text, err := ReadBytes(filepath.Join(dir, name))
 	s := spec.New()
 	if err != nil || s.Load(name, text) != nil {

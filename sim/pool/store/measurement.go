@@ -154,18 +154,7 @@ func IsMeasurement(dir string) bool {
 		r, _, err := ReadRun(filepath.Join(dir, runs[0]))
 		return err == nil && r.Measured != nil
 	}
-	return IsFormerMeasurement(dir)
-}
-
-// IsFormerMeasurement reports whether dir has a measurement as version 0.8 stored it: without its request, fit, run files
-// or checksums.
-func IsFormerMeasurement(dir string) bool {
-	hasData := Exists(dir, ResultsFile) && Exists(dir, CalibratedFile)
-	if !hasData || Exists(dir, FitFile) || hasRuns(dir) || len(KindsIn(dir)) > 0 {
-		return false
-	}
-	results, err := ReadMeasurement(dir) // A user may have given these names to simulated results and a spec.
-	return err != nil || slices.ContainsFunc(results, runset.IsMeasured)
+	return LayoutOf(dir).ResultsOnly
 }
 
 // Unmeasured returns the commands of the runs that the measurement at path lacks, given its results.
@@ -173,7 +162,7 @@ func Unmeasured(path string, results []*result.Result) []string {
 	if filepath.Base(path) == ResultsFile {
 		path = filepath.Dir(path)
 	}
-	if IsFormerMeasurement(path) { // Only the spec of its predictions shows what was planned.
+	if LayoutOf(path).ResultsOnly { // Only the spec of its predictions shows what was planned.
 		return Missing([]string{path}, results)
 	}
 	return results[0].Unmeasured()

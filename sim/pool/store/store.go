@@ -114,7 +114,7 @@ func (s *Sweep) rejectOtherKind() error {
 	switch isMeasurement := IsMeasurement(dir); {
 	case isMeasurement && !s.measured:
 		return exit.Badf("out: %s contains a measurement: want another directory", dir)
-	case !s.measured, isMeasurement && !IsFormerMeasurement(dir):
+	case !s.measured, isMeasurement && !LayoutOf(dir).ResultsOnly:
 		return nil
 	case Exists(dir, ResultsFile):
 		return exit.Badf("out: %s already has %s, which cannot be resumed: want another directory", dir, ResultsFile)
