@@ -192,6 +192,6 @@ func (m *Simulation) checkGoal() *property.Failure {
 	}
 	return &property.Failure{
 		Text: strings.TrimSpace(details), Summary: "it misses " + strings.Join(missed, ", "),
-		Command: shell.ParseCommand(m.command).With("require", m.Assignment.Goal.String()).String(),
+		Command: m.command + " " + shell.Join("--require", m.Assignment.Goal.String()),
 	}
 }

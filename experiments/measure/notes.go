@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"interleave/internal/base/note"
-	"interleave/internal/base/shell"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
@@ -49,12 +48,9 @@ func (s *Study) describe(r *result.Result, i int) {
 // commandOf returns the command that measures a run again. It states the settings whose defaults differ from those of
 // simulate run.
 func commandOf(run *spec.Run) string {
-	command := shell.ParseCommand(run.CommandOf("measure"))
-	for _, name := range []string{"network", "fsync", "warmup", "requests"} {
-		isUnused := name == "requests" && run.Duration > 0
-		if !isUnused && !command.Has(name) {
-			command = command.With(name, run.Get(name))
-		}
+	stated := []string{"network", "fsync", "warmup"}
+	if run.Duration == 0 {
+		stated = append(stated, "requests")
 	}
-	return command.String()
+	return run.CommandStating("simulate measure", stated...)
 }

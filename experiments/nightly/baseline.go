@@ -7,17 +7,23 @@ import (
 	"slices"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/analysis/settings"
 	"interleave/sim/pool/store"
+	"interleave/sim/spec"
 )
 
-// commandKey identifies a configuration: it is the command of any of its runs, without the seed.
-func commandKey(command string) string {
-	return input.Printable(settings.ConfigurationOf(shell.ParseCommand(command)))
+// commandKey identifies a configuration: it is the command of any of its runs, without the seed. It equals keyOf their results.
+func commandKey(r spec.Run) string { return input.Printable(withoutSeed(r).Command()) }
+
+// configurationKey is the counterpart of commandKey that pairs the configurations of different releases.
+func configurationKey(r spec.Run) string { return withoutSeed(r).ExperimentKey() }
+
+// withoutSeed returns r with the default seed, which a command omits.
+func withoutSeed(r spec.Run) *spec.Run {
+	r.Seed = 1
+	return &r
 }
 
 // experimentKey pairs a result with the run that repeats it in this version, whose command may differ. It returns "" for

@@ -15,6 +15,7 @@ import (
 	"interleave/reports/analysis/regress"
 	"interleave/reports/render/prose"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 
@@ -93,14 +94,18 @@ func (s *sizer) resume(h *history, b *baseline) {
 // lack the flags that now select its defaults.
 func (s *sizer) inherit(baseline []*reports.Result) {
 	for _, stored := range baseline {
-		want := commandKey(experimentKey(stored))
+		run, err := store.RequestedRun(stored)
+		if err != nil {
+			continue
+		}
+		want := configurationKey(run)
 		for _, r := range s.specified {
-			key := commandKey(r.Command())
+			key := commandKey(r)
 			if _, known := s.requests[key]; known || !s.lacksLength(r) {
 				continue
 			}
 			for _, length := range []int{0, stored.Settings().Requests} {
-				if sized, err := withLength(r, length); err == nil && commandKey(sized.ExperimentKey()) == want {
+				if sized, err := withLength(r, length); err == nil && configurationKey(sized) == want {
 					s.choose(key, length)
 					s.inherited[key] = true
 					break
@@ -119,7 +124,9 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 	}
 	inBaseline := map[pooling]bool{}
 	for _, r := range baseline {
-		inBaseline[pooling{commandKey(experimentKey(r)), r.Settings().PoolsSeeds}] = true
+		if run, err := store.RequestedRun(r); err == nil {
+			inBaseline[pooling{configurationKey(run), r.Settings().PoolsSeeds}] = true
+		}
 	}
 	for i, r := range s.specified {
 		if !s.lacksLength(r) {
@@ -127,7 +134,7 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 		}
 		for _, value := range []string{r.RunLength, "single", "pooled"} {
 			r.RunLength = value
-			if sized, err := s.sized(r); err == nil && inBaseline[pooling{commandKey(sized.ExperimentKey()), sized.PoolsSeeds()}] {
+			if sized, err := s.sized(r); err == nil && inBaseline[pooling{configurationKey(sized), sized.PoolsSeeds()}] {
 				s.specified[i] = r
 				break
 			}
@@ -137,7 +144,7 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 
 // sized returns r at the length that has been chosen for it, if any.
 func (s *sizer) sized(r spec.Run) (spec.Run, error) {
-	return withLength(r, s.requests[commandKey(r.Command())])
+	return withLength(r, s.requests[commandKey(r)])
 }
 
 // withLength returns r with a fixed number of requests, unless that is 0.
@@ -176,7 +183,7 @@ func (s *sizer) runs() ([]spec.Run, error) {
 		if !s.lacksLength(r) {
 			continue
 		}
-		key := commandKey(r.Command())
+		key := commandKey(r)
 		if _, known := s.requests[key]; !known && s.tonight != nil {
 			s.choose(key, 0)
 		}
@@ -184,7 +191,7 @@ func (s *sizer) runs() ([]spec.Run, error) {
 		if runs[i], err = s.sized(r); err != nil {
 			return nil, err
 		}
-		s.open[commandKey(runs[i].Command())] = &s.specified[i]
+		s.open[commandKey(runs[i])] = &s.specified[i]
 	}
 	return runs, nil
 }
@@ -231,7 +238,7 @@ func (s *sizer) demands(results []*reports.Result, forecast *regress.Report) (al
 		d := demand{growth: growths[keyOf(runs[0])]}
 		specified := s.open[keyOf(runs[0])]
 		if specified != nil {
-			d.key = commandKey(specified.Command())
+			d.key = commandKey(*specified)
 		}
 		for _, r := range runs {
 			d.requests += float64(r.Committed+r.RolledBack+r.GivenUp) / float64(len(runs))
@@ -309,7 +316,7 @@ func (s *sizer) asSpecified(results []*reports.Result) []*reports.Result {
 	results = slices.Clone(results)
 	for i, r := range results {
 		run := s.specified[i]
-		if s.requests[commandKey(run.Command())] == 0 {
+		if s.requests[commandKey(run)] == 0 {
 			continue
 		}
 		c := *r

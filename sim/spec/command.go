@@ -15,11 +15,20 @@ import (
 func (r *Run) Command() string { return r.CommandOf("run") }
 
 // CommandOf is Command for another subcommand that takes the settings of a run, such as verify.
-func (r *Run) CommandOf(subcommand string) string {
+func (r *Run) CommandOf(subcommand string) string { return r.CommandStating("simulate " + subcommand) }
+
+// CommandStating is Command for a program that has other defaults for some settings. It states those even if they have
+// the defaults of a run.
+func (r *Run) CommandStating(program string, settings ...string) string {
 	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
 	c.writeSettings()
 	c.writeLength()
-	return c.text(subcommand, names.Shown)
+	for _, name := range settings {
+		if !slices.ContainsFunc(c.flags, func(f commandFlag) bool { return f.name == name }) {
+			c.writeFlag(name, r.Get(name))
+		}
+	}
+	return c.text(program, names.Shown)
 }
 
 // CommandFor returns a command whose sweep includes the runs on several seeds, such as 1..5. The runs
@@ -53,7 +62,7 @@ func (s *Spec) CommandFor(runs []Run, seeds string) string {
 		merged.writeFlag(runLengthName, lengthSingle)
 	}
 	merged.writeFlag("seed", seeds)
-	return merged.text("run", names.Shown)
+	return merged.text("simulate run", names.Shown)
 }
 
 // commandLine builds the command of a run.
@@ -73,9 +82,9 @@ func (c *commandLine) writeFlag(name, value string) {
 }
 
 // text formats the command. nameOf chooses between the two names of a renamed setting.
-func (c *commandLine) text(subcommand string, nameOf func(string) string) string {
+func (c *commandLine) text(program string, nameOf func(string) string) string {
 	var b strings.Builder
-	b.WriteString("simulate " + subcommand)
+	b.WriteString(program)
 	for _, f := range c.flags {
 		if f.name == "protocol" {
 			f.value = protofile.StoredPaths(f.value)
@@ -161,7 +170,7 @@ func (r *Run) Identity() string {
 			c.writeFlag(stoppingRuleName, "v2")
 		}
 	}
-	id := c.text("run", names.Resolve)
+	id := c.text("simulate run", names.Resolve)
 	if extend := r.Get("extend"); extend != extendNone {
 		id += " --extend " + extend
 	}

@@ -106,5 +106,5 @@ func (r *Run) ExperimentKey() string {
 			})
 		}
 	}
-	return c.text("run", names.Shown)
+	return c.text("simulate run", names.Shown)
 }

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"interleave/experiments/realcluster/machine"
-	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -191,12 +190,5 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 
 // command returns the command line that repeats a measurement.
 func (s *study) command(p *pair) string {
-	command := shell.ParseCommand(p.given.Command())
-	command.Program = "scripts/measure " + s.system.name
-	for _, name := range slices.Sorted(maps.Keys(defaults)) {
-		if !command.Has(name) { // it has the default of simulate run
-			command = command.With(name, p.given.Get(name))
-		}
-	}
-	return command.String()
+	return p.given.CommandStating("scripts/measure "+s.system.name, slices.Sorted(maps.Keys(defaults))...)
 }

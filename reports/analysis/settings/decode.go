@@ -44,7 +44,7 @@ func Decode(s Stored) *Values {
 	if s.AtPeak {
 		v.Command = shell.ParseCommand(s.PeakCommand)
 	}
-	v.Configuration = ConfigurationOf(v.Command)
+	v.Configuration = v.Command.Without("seed").String()
 	for _, f := range v.Command.Flags {
 		v.Given = append(v.Given, Assignment{names.Resolve(f.Name), f.Value})
 	}

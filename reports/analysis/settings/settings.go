@@ -65,7 +65,8 @@ type Values struct {
 	RunCommand shell.Command
 	// Given has the settings of Command, in its order.
 	Given []Assignment
-	// Configuration is equal for runs that differ only in their seeds. With Seed, it identifies the run.
+	// Configuration is equal for runs that differ only in their seeds. With Seed, it identifies the run. Nightly
+	// histories store it as a key.
 	Configuration string
 
 	text   map[string]string   // see Text
@@ -93,9 +94,6 @@ func (s Seed) String() string { return strconv.FormatUint(uint64(s), 10) }
 
 // Assignment is a given setting. Its name is the one in a spec, even if its flag has been renamed.
 type Assignment struct{ Name, Value string }
-
-// ConfigurationOf returns Values.Configuration of the run of a command. Nightly histories store it as a key.
-func ConfigurationOf(c shell.Command) string { return c.Without("seed").String() }
 
 // WasGiven reports whether the run's command gives a value for the setting.
 func (v *Values) WasGiven(setting string) bool {
