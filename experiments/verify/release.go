@@ -66,13 +66,8 @@ func (e *experiment) madeByOtherRelease() bool {
 		!slices.ContainsFunc(e.stored, func(r *reports.Result) bool { return r.Version != e.stored[0].Version })
 }
 
-// needsItsRelease returns the error for an experiment of another release that this one does not reproduce.
+// needsReleaseOf returns the error for a result of another release that this one does not reproduce.
 // REQUIRES: the stored files were checked.
-func (e *experiment) needsItsRelease(format string, args ...any) error {
-	return e.needsReleaseOf(e.stored[0], fmt.Sprintf(format, args...))
-}
-
-// needsReleaseOf is like needsItsRelease for one result of the experiment.
 func (e *experiment) needsReleaseOf(stored *reports.Result, reason string) error {
 	err := &otherReleaseError{release: stored.Version, isSweep: e.files != nil, isSearch: e.searches != nil, reason: reason}
 	if len(e.builds) > 0 {

@@ -1,6 +1,10 @@
 // Package stepwise executes a textbook schedule under a protocol, one operation at a time, and reports whether
 // each operation was granted, blocked or aborted.
 //
+//	s, err := schedule.Parse("r1(x) r2(x) w1(x) w2(x) c1 c2")
+//	r, err := stepwise.Run("2pl", map[string]string{"victim": "oldest"}, s, stepwise.Options{})
+//	fmt.Print(r.Report())
+//
 // Each transaction of the schedule is the program of its own client. The clients, the host and the controller are
 // those of a full simulation, on one node without replication. The steps are recorded from the calls between the
 // host and the controller or, under a system such as spanner, from the messages between the clients and the cluster.

@@ -22,7 +22,7 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 
 	previous := "old/previous/" + store.ArchiveName(store.BuildIn([]byte(files[run])))
 	wantOutput(t, again+" --part 1/2", exitOK, "moved 1 run of another build to "+previous)
-	wantOutput(t, "compare --exact old "+previous, exitOK, "identical to the baseline")
+	wantValues(t, files[run], stdoutOf(t, "report", previous, "--format", "json"), ".runs[]")
 
 	for name, text := range files { // order: any; the older build runs once more
 		write(t, "old/"+name, text)

@@ -161,6 +161,8 @@ func (s source) registrars() map[string][]string {
 			dir := filepath.Dir(path)
 			if family := filepath.Dir(dir); slices.Contains([]string{"locking", "snapshot"}, filepath.Base(family)) {
 				dir = family // Its subdirectories are parts, and not protocols of their own.
+			} else if filepath.Base(family) == "engine" {
+				continue // What the engine registers belongs to no family.
 			}
 			for _, m := range registration.FindAllStringSubmatch(string(text), -1) {
 				dirs[m[1]] = slices.Compact(append(dirs[m[1]], filepath.Base(dir)))
