@@ -170,6 +170,7 @@ import "embed"
 //go:embed txnproto/commit/twophase/*[^_]????.go txnproto/commit/twophase/*[^t].go
 //go:embed txnproto/conformance/*[^_]????.go txnproto/conformance/*[^t].go
 //go:embed txnproto/conformance/property/*[^_]????.go txnproto/conformance/property/*[^t].go
+//go:embed txnproto/conformance/suite/*[^_]????.go txnproto/conformance/suite/*[^t].go
 //go:embed txnproto/deterministic/replica/*[^_]????.go txnproto/deterministic/replica/*[^t].go
 //go:embed txnproto/engine/calltrace/*[^_]????.go txnproto/engine/calltrace/*[^t].go
 //go:embed txnproto/engine/client/*[^_]????.go txnproto/engine/client/*[^t].go

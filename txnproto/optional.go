@@ -71,7 +71,7 @@ type Exposer interface {
 //
 // Prepare can wait for a timer in the same way, even without contention. In the conformance suite, a timer
 // can expire at any step.
-// bounded_test.go and queue_test.go in txnproto/conformance are examples.
+// bounded_test.go and queue_test.go in txnproto/conformance/suite are examples.
 type Timed interface {
 	// Timer is called when the timer that was set with arg expires.
 	Timer(arg uint64)

@@ -8,8 +8,8 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/txnproto"
-	"interleave/txnproto/conformance"
 	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/conformance/suite"
 )
 
 // MaxShards is the largest value of property.Scope.Shards. No search has more shards.
@@ -17,11 +17,11 @@ const MaxShards = 6
 
 // PropertyNamed returns the property of every test that a user means by a name. It has no Check.
 func PropertyNamed(name string) (property.Property, error) {
-	suite, err := conformance.Suite(txnproto.BuiltinProtocol("2pl"), property.DefaultSearch)
+	checks, err := suite.New(txnproto.BuiltinProtocol("2pl"), property.DefaultSearch)
 	if err != nil {
 		return property.Property{}, err
 	}
-	all := append(suite.Properties, property.Property{Name: propertyFuzz})
+	all := append(checks.Properties, property.Property{Name: propertyFuzz})
 	known := namesOf(all)
 	i := slices.Index(known, input.Choice(name, known))
 	if i < 0 {

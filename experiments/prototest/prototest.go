@@ -24,6 +24,7 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/conformance/suite"
 )
 
 const (
@@ -79,13 +80,13 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 	if t.Quick {
 		t.Search.Shards = 1
 	}
-	suite, err := conformance.Suite(p, t.Search)
+	checks, err := suite.New(p, t.Search)
 	if err != nil {
 		return nil, err
 	}
 	r := newReport(p.Name)
 	r.Isolation, r.Seed, r.Scope = p.Promise, t.Search.Seed, t.Search.Scope
-	properties, err := t.selected(append(t.withSimulations(ctx, suite.Properties, r), t.Further...))
+	properties, err := t.selected(append(t.withSimulations(ctx, checks.Properties, r), t.Further...))
 	if err != nil {
 		return nil, err
 	}
@@ -95,10 +96,10 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 	if t.checkAll(ctx, properties, r, each); ctx.Err() != nil {
 		return nil, exit.Interrupted("interrupted")
 	}
-	r.Coverage = *suite.Searched
+	r.Coverage = *checks.Searched
 	if r.Passed && t.SuggestsDeclarations {
 		t.Progress("testing further declarations")
-		r.AlsoPasses, _ = watched(suite.Declarations) // It gets none if it hangs under one.
+		r.AlsoPasses, _ = watched(checks.Declarations) // It gets none if it hangs under one.
 	}
 	if ctx.Err() != nil {
 		return nil, exit.Interrupted("interrupted")

@@ -5,23 +5,23 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
-	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/engine/calltrace"
 )
 
 // Replay is the execution of one schedule on a cluster.
 type Replay struct{ *calltrace.Replay }
 
-// Replay runs a schedule for which conformance.IsClusterSchedule holds. It uses only the protocol and its parameters.
+// Replay runs a schedule for which suite.IsClusterSchedule holds. It uses only the protocol and its parameters.
 // If explains is set, the calls are those that the library of a protocol in a file has seen, with its prints and its fields.
 func (t *Test) Replay(schedule string, explains bool) (Replay, error) {
 	p, err := t.withParams()
 	if err != nil {
 		return Replay{}, exit.Bad(err)
 	}
-	run := conformance.Replay
+	run := suite.Replay
 	if explains {
-		run = conformance.Trace
+		run = suite.Trace
 	}
 	r, err := run(p, schedule)
 	if err != nil {

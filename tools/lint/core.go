@@ -87,7 +87,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"txnproto/controltest/", "testing", "it runs controllers in tests and is imported by tests only"},
 	{"txnproto/controltest/", "github.com/cockroachdb/datadriven", "it runs controllers in tests and is imported by tests only"},
 	{"txnproto/conformance/", "testing", "it is a suite that tests call"},
-	{"txnproto/conformance/panics.go", "runtime", "a failure names the line at which the controller panicked"},
+	{"txnproto/conformance/suite/panics.go", "runtime", "a failure names the line at which the controller panicked"},
 	{commitSuite + "/", "testing", "it is a suite that tests call"},
 	{commitSuite + "/", "context", "sim.Run takes one"},
 }

@@ -5,7 +5,7 @@
 // It runs the controllers on the mock hosts of package controltest, on up to three shards. An explorer takes every
 // freedom that the engine has under the protocol's declarations: buffered writes, the shortcuts for reads, any order of
 // prepares, installations and finishes, aborts, late operations, timers, messages and leader changes. It tries every order
-// of the steps of small cases, such as the [Anomalies], and random schedules beyond them. It checks:
+// of the steps of small cases, such as the textbook anomalies, and random schedules beyond them. It checks:
 //
 //   - Isolation: the history satisfies the guaranteed level, also with skewed timestamps unless the protocol requires
 //     real-time order.
@@ -34,17 +34,15 @@
 //
 // Package txnproto/commit/conformance tests executors and whole systems. To test a schedule of your own, use
 // controltest.Script. [RunCase] and [RunLoad] run the explorer on programs, rows and parameters of your own.
-// rowlocks_test.go has an example of a protocol that lists an anomaly.
+// suite/rowlocks_test.go has an example of a protocol that lists an anomaly.
 package conformance
 
 import (
-	"errors"
-	"fmt"
-	"slices"
 	"testing"
 
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/conformance/suite"
 )
 
 // Leaker is implemented by controllers that can report leaked state.
@@ -56,19 +54,7 @@ type Leaker interface {
 // With returns p as it would be if the parameter had that default. Anomalies are those that it
 // does not prevent then.
 func With(p *txnproto.Protocol, param, value string, anomalies ...string) *txnproto.Protocol {
-	params, err := txnproto.NewParams(p.Name, p.Params, map[string]string{param: value})
-	if err != nil {
-		panic(err)
-	}
-	q := *p
-	q.Promise, q.Anomalies = p.Promised(params), anomalies
-	q.Params = slices.Clone(p.Params)
-	for i := range q.Params {
-		if q.Params[i].Name == param {
-			q.Params[i].Default = value
-		}
-	}
-	return &q
+	return suite.With(p, param, value, anomalies...)
 }
 
 // Run runs the suite against the named protocol.
@@ -84,39 +70,11 @@ func Run(t *testing.T, name string) {
 }
 
 // Hold is Run for a protocol that need not be registered, as one of With.
-func Hold(t *testing.T, p *txnproto.Protocol) { hold(t, p, property.DefaultSearch) }
+func Hold(t *testing.T, p *txnproto.Protocol) { suite.Hold(t, p, property.DefaultSearch) }
 
-func hold(t *testing.T, p *txnproto.Protocol, search property.Search) {
-	x, err := newExplorer(p, search)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if text := runChecks(t, p, x.checks()); text != "" {
-		fmt.Fprintln(t.Output(), text)
-		t.Fail()
-	}
-}
-
-// runChecks runs each check as a subtest, and returns the report on those that fail, or "". Failing subtests would
-// push that report off the screen, so they fail by themselves only under -v.
-func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
-	var failures []failure
-	ran := 0
-	for _, c := range checks {
-		t.Run(c.name, func(t *testing.T) {
-			ran++
-			err := c.runGuarded()
-			if errors.As(err, new(warning)) {
-				t.Logf("WARNING: %v", err)
-			} else if errors.As(err, new(notExercised)) {
-				t.Logf("not exercised: %v", err)
-			} else if err != nil {
-				failures = append(failures, newFailure(c, t.Name(), err))
-				if testing.Verbose() {
-					t.Error(err, stackOf(err))
-				}
-			}
-		})
-	}
-	return report(p, failures, ran)
-}
+// UsedTimestamps returns the timestamps that p must declare in Protocol.Draws, because they decide conflicts between two
+// transactions on one shard: txnproto.DrawsBegin, txnproto.DrawsFirst or 0. An order by Txn.ID counts as one by Txn.TS.
+//
+// As in the built-in protocols, it is free to choose by age the victim of a deadlock, the next waiter, or one of two
+// transactions that prepare at once. A rough age would do for those. The result is also 0 if the controller fails.
+func UsedTimestamps(p *txnproto.Protocol) txnproto.Draws { return suite.UsedTimestamps(p) }

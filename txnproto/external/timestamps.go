@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"interleave/txnproto"
-	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/suite"
 )
 
 // undeclaredTimestamps returns the timestamps that the protocol uses beyond its declaration. No library can notice that in
@@ -16,7 +16,7 @@ func (p *program) undeclaredTimestamps(protocol txnproto.Protocol) txnproto.Draw
 	probe := &program{description: p.description, language: p.language, text: p.text, declared: p.declared, polls: p.polls}
 	defer probe.stop()
 	protocol.New = probe.newController
-	return conformance.UsedTimestamps(&protocol) &^ protocol.Draws
+	return suite.UsedTimestamps(&protocol) &^ protocol.Draws
 }
 
 func undeclaredNote(path string, undeclared txnproto.Draws) string {

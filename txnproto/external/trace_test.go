@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/engine/calltrace"
 )
 
 func (s scripted) explain(schedule string) (string, *calltrace.Replay) {
 	s.t.Helper()
-	r, err := conformance.Trace(s.protocol(), schedule)
+	r, err := suite.Trace(s.protocol(), schedule)
 	if err != nil {
 		s.t.Fatal(err)
 	}

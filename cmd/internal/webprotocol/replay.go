@@ -17,7 +17,7 @@ import (
 	"interleave/sim/pool"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
-	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/engine/calltrace"
 )
 
@@ -68,9 +68,9 @@ func (w *worker) replay(_ context.Context, params replayParams, _ webapi.Progres
 		return nil, err
 	}
 	execute := executeTextbook
-	if conformance.IsClusterSchedule(params.Schedule) {
+	if suite.IsClusterSchedule(params.Schedule) {
 		execute = func(p *txnproto.Protocol, text string, _ bool) (*calltrace.Replay, error) {
-			return conformance.Trace(p, text)
+			return suite.Trace(p, text)
 		}
 	}
 	executed, err := execute(protocol, params.Schedule, params.Retry)

@@ -12,7 +12,7 @@ import (
 	"interleave/course"
 	"interleave/course/render"
 	"interleave/sim/stepwise/textbook"
-	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
 )
@@ -108,7 +108,7 @@ func (cmd *scheduleCommand) run(c *cobra.Command, args []string) error {
 	if err := cmd.completeRequest(args); err != nil {
 		return err
 	}
-	if conformance.IsClusterSchedule(cmd.request.Text) {
+	if suite.IsClusterSchedule(cmd.request.Text) {
 		return cmd.replayOnCluster(c)
 	}
 	answer, err := course.Solve(&cmd.request)

@@ -1,0 +1,59 @@
+package suite
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"interleave/internal/base/registry"
+	"interleave/txnproto"
+	"interleave/txnproto/internal/mockhost"
+)
+
+// costs checks those that a protocol accounts for itself. The engine charges the others, which every run on a cluster checks.
+func (x explorer) costs() error {
+	err := cmp.Or(x.countsChecks(), x.declaresTimestamps())
+	if err != nil && !errors.As(err, new(notExercised)) && !isBuiltin(x.p) {
+		return warning{err}
+	}
+	return err
+}
+
+// declaresTimestamps leaves the built-in protocols to their sources. Aria numbers the transactions of a batch without an oracle.
+func (x explorer) declaresTimestamps() error {
+	if x.under.Draws&txnproto.DrawsBegin != 0 || isBuiltin(x.p) {
+		return nil
+	}
+	if missing := UsedTimestamps(x.p) &^ x.under.Draws; missing != 0 {
+		return fmt.Errorf("%s decides conflicts by timestamps that it gets for free: declare %s", x.p.Name,
+			mockhost.Term(x.p, "in Protocol.Draws that it draws one "+missing.String(), "timestamps"))
+	}
+	return nil
+}
+
+func (x explorer) countsChecks() error {
+	p := x.p
+	if p.Avoids[txnproto.CostCheckCPU] != "" || x.isCoarse() {
+		return nil
+	}
+	rows := []txnproto.Key{1, 2, 4, 5, 7, 8, 10, 11}
+	var program ops
+	for _, k := range rows {
+		program = append(program, write(k))
+	}
+	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: 12, Present: rows})
+	if _, err := d.Alone(1, program); err != nil {
+		return notExercised("no transaction commits")
+	}
+	if checks := d.Shards[0].Stats().Checks; checks < uint64(len(rows)) {
+		return fmt.Errorf("%s counted %d checks for a transaction that wrote %d rows, so it runs too fast: %s", p.Name, checks, len(rows),
+			mockhost.Term(p, "add one to Host.Stats().Checks for each row, or declare the reason in Protocol.Avoids", "count one check for each row"))
+	}
+	return nil
+}
+
+func isBuiltin(p *txnproto.Protocol) bool {
+	registered, _ := txnproto.ProtocolNamed(p.Name)
+	_, external := registry.Extended(registry.Protocol, p.Name)
+	return p == registered && !external
+}
