@@ -155,8 +155,10 @@ import "embed"
 //go:embed sim/pool/seeds/*[^_]????.go sim/pool/seeds/*[^t].go
 //go:embed sim/pool/store/*[^_]????.go sim/pool/store/*[^t].go
 //go:embed sim/spec/*[^_]????.go sim/spec/*[^t].go sim/spec/experiments/*.yaml
+//go:embed sim/spec/provenance/*[^_]????.go sim/spec/provenance/*[^t].go
 //go:embed sim/spec/quantity/*[^_]????.go sim/spec/quantity/*[^t].go sim/spec/quantity/list.go
 //go:embed sim/spec/testbed/*[^_]????.go sim/spec/testbed/*[^t].go
+//go:embed sim/spec/unknownfield/*[^_]????.go sim/spec/unknownfield/*[^t].go
 //go:embed sim/stepwise/*[^_]????.go sim/stepwise/*[^t].go sim/stepwise/text.go
 //go:embed sim/stepwise/textbook/*[^_]????.go sim/stepwise/textbook/*[^t].go sim/stepwise/textbook/text.go
 //go:embed sim/stepwise/trace/*[^_]????.go sim/stepwise/trace/*[^t].go

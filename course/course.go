@@ -73,7 +73,7 @@ func Read(file, text string, kind Kind) (*Input, error) {
 }
 
 func readTextbook(text string) (*Input, error) {
-	switch s, e, spans, err := schedule.ParseSource(text); {
+	switch s, e, spans, err := schedule.ParseExercise(text); {
 	case err != nil:
 		return nil, err
 	case e != nil:

@@ -67,7 +67,7 @@ func Detect(text string, hints Hints) Reading {
 // onlyResemblesSQL reports whether a text is a textbook schedule below a title such as "Update anomaly", or a recovery
 // log that begins with a record such as BEGIN T1. The parser of schedules has the error message for a log.
 func onlyResemblesSQL(text string) bool {
-	s, exercise, err := schedule.ParseExercise(text)
+	s, exercise, _, err := schedule.ParseExercise(text)
 	if err != nil {
 		return schedule.IsRecoveryLog(err) && !sessions.UsesTables(text)
 	}

@@ -5,10 +5,12 @@ import (
 	"context"
 	"time"
 
+	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/netsim"
+	"interleave/internal/kernel/station"
 	"interleave/internal/kernel/vtime"
 	"interleave/nodes"
 	"interleave/nodes/replication"
@@ -173,7 +175,7 @@ func (r *run) assemble() error {
 	if err := r.planFaults(); err != nil {
 		return err
 	}
-	netCfg.CountClients = s.CPUSharing().HasClients()
+	netCfg.CountClients = cpuSharing(s).HasClients()
 	services := r.placeServices(&netCfg)
 	oracle := r.placeOracle(&netCfg)
 	if r.net, err = netsim.New(r.loop, s.Seed, netCfg); err != nil {
@@ -204,7 +206,7 @@ func (r *run) assemble() error {
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
 		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),
-		Disk: s.LogDisk(), SharedCPUs: s.CPUSharing(),
+		Disk: logDisk(s), SharedCPUs: cpuSharing(s),
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
 		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages), Home: homeOf(r.workload),
@@ -406,4 +408,14 @@ func bufferedRetries(s *spec.Run) int {
 		return 0
 	}
 	return s.RetryBuffer
+}
+
+// logDisk returns the configuration of each log disk.
+func logDisk(s *spec.Run) station.DiskConfig {
+	return station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth, Parallel: s.DiskSync == "parallel", Syncs: s.LogSyncs, CPU: s.CPULog}
+}
+
+func cpuSharing(s *spec.Run) cpushare.Sharing {
+	sharing, _ := cpushare.Parse(s.SharedCPUs) // The run is valid.
+	return sharing
 }

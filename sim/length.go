@@ -12,7 +12,6 @@ import (
 	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/clienthook"
-	"interleave/workloads"
 )
 
 // runLength carries out the steps of the stopping rule in package steady, which end the warm-up and the measurement
@@ -35,8 +34,14 @@ type runLength struct {
 func planOf(s *spec.Run, workload txnproto.Workload) steady.Plan {
 	p := spec.PlanOf(s)
 	p.Sessions, p.StartSpread = mostStarted(s), cmp.Or(s.StartSpread, clienthook.StartSpread)
-	p.Drifts = p.Drifts && workloads.Drifts(workload, p.OpenLoop)
+	p.Drifts = p.Drifts && drifts(workload, p.OpenLoop)
 	return p
+}
+
+// drifts reports whether a workload declares that it drifts, in an open or a closed loop; see workloads/drift.go.
+func drifts(w txnproto.Workload, openLoop bool) bool {
+	d, ok := w.(interface{ Drifts(openLoop bool) bool })
+	return ok && d.Drifts(openLoop)
 }
 
 // mostStarted returns the largest number of requests that can be open without queueing for a client.

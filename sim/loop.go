@@ -12,7 +12,6 @@ import (
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 	"interleave/txnproto"
-	"interleave/workloads"
 )
 
 const (
@@ -89,7 +88,7 @@ func (r *run) drainBound() time.Duration {
 	// Behind a limited pipeline, it can have fallen behind throughout the run. It then gets at least one batch for each
 	// no-op that the leader commits while it waits.
 	batches := time.Duration(r.repl.Stats().Waits.MostUnsent) / time.Duration(cmp.Or(r.spec.LogBatch, 1))
-	backlog := batches * timeoutFactor * (roundTrip + r.spec.LogDisk().WriteTime() + 10*time.Millisecond)
+	backlog := batches * timeoutFactor * (roundTrip + logDisk(&r.spec).WriteTime() + 10*time.Millisecond)
 	// The messages of abandoned requests can be queued for far longer than any request has lasted, and a program that a
 	// shard executes can be in a longer think time.
 	for d := time.Second; d < 1000*time.Hour && r.cluster.Delayed(d); d *= 2 {
@@ -253,7 +252,7 @@ func (r *run) noteWorkload() {
 		}
 		notes = note.Match(texts, notes, r.spec.Protocol)
 	}
-	if r.result.AddNotes(notes...); workloads.Drifts(r.workload, r.spec.Rate > 0) {
+	if r.result.AddNotes(notes...); drifts(r.workload, r.spec.Rate > 0) {
 		r.result.AddNotes(note.WorkloadDrifts.Note())
 	}
 }

@@ -18,13 +18,13 @@ import (
 // timetable has the phases of a run. It is empty in a pilot run.
 type timetable struct {
 	given  spec.Run // the settings with their phases, whereas run.spec has those at the start
-	phases []spec.Phase
+	phases []phases.Period[spec.Run]
 	// thresholds has the starvation thresholds by phase. An entry is nil if those of the run apply.
 	thresholds [][]result.Threshold
 }
 
 func newTimetable(s spec.Run) timetable {
-	t := timetable{given: s, phases: s.Phases()}
+	t := timetable{given: s, phases: s.Timetable().Periods}
 	t.thresholds = make([][]result.Threshold, len(t.phases))
 	return t
 }
@@ -75,7 +75,7 @@ func (t *timetable) reported() (all []collect.Phase) {
 
 // changesClients reports whether the number of active clients changes.
 func (t *timetable) changesClients() bool {
-	return slices.ContainsFunc(t.phases, func(p spec.Phase) bool { return p.Run.Clients != t.phases[0].Run.Clients })
+	return slices.ContainsFunc(t.phases, func(p phases.Period[spec.Run]) bool { return p.Run.Clients != t.phases[0].Run.Clients })
 }
 
 // measurePhases gives each phase the starvation thresholds of its own transactions, and the run the highest of any phase.

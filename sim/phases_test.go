@@ -239,7 +239,7 @@ func TestLatencyOfTheLastPhaseIsCutOff(t *testing.T) {
 func TestHotSetThatNeverMovesIsNoted(t *testing.T) {
 	for every, want := range map[string]bool{"1000": true, "1s": true, "5": false, "100ms": false} {
 		r := runFields(t, "protocol=2pl replication=quorum distribution=moving-hotspot duration=300ms workload-param=every="+every)
-		if _, got := r.NoteOf(note.HotSetStatic); got != want {
+		if _, got := note.Find(r.NoteDetails, note.HotSetStatic); got != want {
 			t.Errorf("every=%s: noted %t", every, got)
 		}
 	}

@@ -70,7 +70,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 // runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
 func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
 	began := time.Now()
-	r := &run{ctx: ctx, spec: s.AtStart(), timetable: newTimetable(s), opt: opt, library: library, events: runevent.FromContext(ctx)}
+	r := &run{ctx: ctx, spec: s.Timetable().Start, timetable: newTimetable(s), opt: opt, library: library, events: runevent.FromContext(ctx)}
 	if err := r.measureUncontended(); err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 
 func answerTo(t *testing.T, text string) *Answer {
 	t.Helper()
-	_, e, err := schedule.ParseExercise(text)
+	_, e, _, err := schedule.ParseExercise(text)
 	if e == nil {
 		t.Fatalf("%q is not an exercise: %v", text, err)
 	}

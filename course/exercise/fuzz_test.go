@@ -57,7 +57,7 @@ func TestRandomExercises(t *testing.T) {
 
 // check runs a text under every protocol, if it is an exercise, and tests the results against the definitions.
 func check(t *testing.T, text string) {
-	_, e, err := schedule.ParseExercise(text)
+	_, e, _, err := schedule.ParseExercise(text)
 	if syntax := (*schedule.SyntaxError)(nil); err != nil && (!errors.As(err, &syntax) || syntax.Error() == "") {
 		t.Fatalf("%q: %v is not a syntax error", text, err)
 	}

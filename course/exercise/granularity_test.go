@@ -15,7 +15,7 @@ const areas = "hierarchy: db(area(fa(a1..a9), fb(b1)));\n"
 
 func answerWithStates(t *testing.T, text string) *Answer {
 	t.Helper()
-	_, e, err := schedule.ParseExercise(text)
+	_, e, _, err := schedule.ParseExercise(text)
 	if e == nil {
 		t.Fatalf("%s: not an exercise: %v", text, err)
 	}
@@ -133,7 +133,7 @@ func TestHierarchySyntax(t *testing.T) {
 		"hierarchy: db(":                        "expected the name of a node",
 		"hierarchy: db(f)":                      "no operations",
 	} {
-		if _, _, err := schedule.ParseExercise(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, _, _, err := schedule.ParseExercise(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", text, err, want)
 		}
 	}

@@ -144,14 +144,14 @@ func (p *Plan) noteSpec(n *notes) {
 	rowsWith := map[string]int{}
 	for i, r := range p.rows {
 		s := r.spec
-		if fitted := testbedCosts(scaledCosts(r, p.unknowns, unchanged)); len(fitted) > 0 && s.Conversion().Summary != "" {
+		if fitted := testbedCosts(scaledCosts(r, p.unknowns, unchanged)); len(fitted) > 0 && s.Provenance().Testbed.Summary != "" {
 			if e, err := p.source.expand(r.flags.overriddenBy(fitted)); err == nil {
 				s = e.spec
 			}
 		}
-		for _, text := range s.NotesAmong(protocols) {
+		for _, text := range s.Provenance().NotesAmong(protocols) {
 			switch {
-			case text != s.Conversion().Summary:
+			case text != s.Provenance().Testbed.Summary:
 				texts.add(text)
 				rowsWith[text]++
 			case i == 0: // The number of a testbed's ignored settings depends on the row, so only one summary is shown.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/experiments/search"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
@@ -256,7 +257,7 @@ func (g *grouper) checkUse(rows []*row) error {
 	}
 	for _, c := range g.source.Flags {
 		if !slices.ContainsFunc(rows, func(r *row) bool { return !r.own.assigns(c) || slices.Contains(r.flags, c) }) {
-			g.table.notes.add(fmt.Sprintf("ignoring %s: every row has its own %s", c.Flag(), names.Shown(c.Name())))
+			g.table.notes.add(fmt.Sprintf("ignoring %s: every row has its own %s", search.Reference(c).String(), names.Shown(c.Name())))
 		}
 	}
 	return nil

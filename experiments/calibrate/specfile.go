@@ -173,7 +173,7 @@ func (s Settings) combinations() float64 {
 // the conversion derives other settings too, or "".
 func addOtherProtocols(s *spec.Spec, runs []spec.Run, source Source, flags Settings) (comment string) {
 	own, err := source.load(flags)
-	if err != nil || s.Conversion().Summary == "" {
+	if err != nil || s.Provenance().Testbed.Summary == "" {
 		return ""
 	}
 	params := map[string][]string{}
@@ -255,7 +255,7 @@ func commonLength(rows []*row, n *notes) (length Settings) {
 			return nil
 		}
 		most, differ = max(most, r.runs[0].Requests), differ || r.runs[0].Requests != rows[0].runs[0].Requests
-		long, timed = long || r.spec.Conversion().Long, timed || !counted
+		long, timed = long || r.spec.Provenance().Testbed.Long, timed || !counted
 		enough = max(enough, enoughPerClient*r.runs[0].Clients)
 	}
 	const shortened = "simulating %d requests in each row, not the %s of the spec; --requests sets another number"

@@ -73,7 +73,9 @@ var reasons = []struct{ settings, why string }{
 
 // Expand gives s the defaults of a measurement, and returns its runs. local says that all nodes share this machine.
 func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
-	isGiven := func(name string) bool { return s.Texts(name) != nil || slices.Contains(s.ConditionalSettings(), name) }
+	isGiven := func(name string) bool {
+		return s.Texts(name) != nil || slices.Contains(s.Provenance().Conditional, name)
+	}
 	setDefault := func(name, value string) error {
 		if isGiven(name) {
 			return nil
@@ -152,7 +154,7 @@ func protocols() (supported []string) {
 func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
 	var flags []string
 	for _, name := range predictionOnly {
-		if !s.AtDefault(name) || s.SetByRows(name) {
+		if !s.AtDefault(name) || s.Provenance().Rows.Set(name) {
 			flags = append(flags, "--"+name)
 		}
 	}
@@ -200,7 +202,7 @@ func refuse(setting, value, why, want string) error {
 
 func check(s *spec.Spec, run *spec.Run) error {
 	for _, name := range []string{"network", "fsync"} {
-		if s.SetByRows(name) {
+		if s.Provenance().Rows.Set(name) {
 			return refuse(name, "the value of a row", "each delay is replaced with its fitted time", "a list of values for all rows")
 		}
 	}

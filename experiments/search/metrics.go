@@ -2,6 +2,7 @@ package search
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/internal/base/message"
 	"interleave/reports/analysis/metric"
@@ -32,4 +33,9 @@ func checkMetric(m metric.Metric, r *spec.Run) error {
 	default:
 		return nil
 	}
+}
+
+// AnyDeadline reports whether any of the runs sets a deadline.
+func AnyDeadline(runs ...spec.Run) bool {
+	return slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Deadline != "" })
 }

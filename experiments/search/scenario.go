@@ -24,9 +24,9 @@ func Rows(s *spec.Spec, runs []spec.Run, isDesign func(setting string) bool) []R
 	for _, group := range seeds.Group(runs) {
 		rows = append(rows, Row{Runs: group})
 	}
-	conditional := s.ConditionalSettings()
+	conditional := s.Provenance().Conditional
 	for _, name := range spec.RunSettings() {
-		byRows := s.SetByRows(name)
+		byRows := s.Provenance().Rows.Set(name)
 		if name == "protocol" || name == "seed" || s.Texts(name) == nil && !byRows && name != "distribution" { // whose default is a list
 			continue
 		}

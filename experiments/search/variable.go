@@ -6,7 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
+	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/shell"
 	"interleave/internal/base/vary"
 	"interleave/sim/spec"
 	"interleave/workloads"
@@ -86,4 +89,17 @@ func (v Variable) Alternatives(s *spec.Spec, r *spec.Run) ([]spec.Alternative, e
 		}
 	}
 	return nil, nil
+}
+
+// Reference returns a change as a reference to its setting. Its text is a flag of simulate run.
+func Reference(c spec.Change) message.Message {
+	name, argument := names.Shown(c.Setting), c.Value
+	if c.Param != "" {
+		argument = c.Param + "=" + c.Value
+	}
+	flag := message.SettingValue(name, shell.Quote(argument))
+	if slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool { return f.Name == c.Setting && f.Kind == spec.KindBool }) {
+		flag = message.Sprintf("%v%s", message.Setting(name), strings.TrimSuffix("="+c.Value, "=true"))
+	}
+	return message.Either(flag, message.SettingValue(name, argument))
 }

@@ -198,7 +198,7 @@ func (q *question) loadReport(reversals, tieLeads []sensreport.Reversal) *sensre
 
 // hasNoPeak reports whether a run has settings that a search for its peak load refuses. The run may be nil.
 func hasNoPeak(r *spec.Run) bool {
-	return r != nil && (r.DedicatedClients || r.HasFaults() || r.PerClient > 0 || r.Phases() != nil)
+	return r != nil && (r.DedicatedClients || r.HasFaults() || r.PerClient > 0 || r.HasPhases())
 }
 
 func meanLatency(r *result.Result) float64 { return float64(r.Latency.MeanNS) }

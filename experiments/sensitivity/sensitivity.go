@@ -113,7 +113,7 @@ func newPlan(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 }
 
 func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
-	if name == "" && spec.AnyDeadline(runs...) {
+	if name == "" && search.AnyDeadline(runs...) {
 		return rank.ByGoodput, nil
 	}
 	if name == "" {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/experiments/search"
 	"interleave/internal/base/message"
 	"interleave/sim/spec"
 )
@@ -43,7 +44,7 @@ func (t *trial) flags() string { return t.settings().String() }
 func (t *trial) settings() message.Message {
 	var all []message.Message
 	for _, c := range t.Changes {
-		all = append(all, c.Message())
+		all = append(all, search.Reference(c))
 	}
 	return message.Join(all, " ")
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/experiments/internal/racing"
+	"interleave/experiments/search"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -67,7 +68,7 @@ func parseObjective(o *Options, runs []spec.Run) (metric.Metric, error) {
 			message.Option("maximize"), message.Option("subject-to"))
 	case o.Minimize != "":
 		flag, text, better = "minimize", o.Minimize, metric.Lower
-	case o.Maximize == "" && spec.AnyDeadline(runs...):
+	case o.Maximize == "" && search.AnyDeadline(runs...):
 		return result.GoodputMetric.Metric, nil
 	case o.Maximize == "":
 		return overview.Ranking{}.Metric(), nil

@@ -144,7 +144,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 // designOf returns what follows the protocol in the name of a row: its swept parts, and the values that named rows set.
 func designOf(s *spec.Spec, row search.Row) string {
 	swept := func(name string) bool { return parts.Is(name) && strings.Contains(s.Get(name), ",") }
-	row.Design = slices.DeleteFunc(slices.Clone(row.Design), func(d search.Setting) bool { return swept(d.Name) || !s.SetByRows(d.Name) })
+	row.Design = slices.DeleteFunc(slices.Clone(row.Design), func(d search.Setting) bool { return swept(d.Name) || !s.Provenance().Rows.Set(d.Name) })
 	return parts.Label(swept, row.Runs[0].Get) + strings.TrimPrefix(row.Name(), row.Runs[0].Protocol)
 }
 

@@ -52,7 +52,7 @@ func (r *Result) failedOf(k *Class) float64 {
 
 // countsErrors reports whether a result tells errors from intended rollbacks, which releases before 0.10 did not.
 func countsErrors(r *Result, _ *Class) bool {
-	_, hadErrors := r.NoteOf(note.ScriptFailures)
+	_, hadErrors := note.Find(r.NoteDetails, note.ScriptFailures)
 	return r.Failed != nil || !hadErrors
 }
 

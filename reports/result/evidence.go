@@ -28,7 +28,7 @@ func (r *Result) flags() outcome.Flags {
 	f := outcome.Flags{Unstable: o.Has(outcome.FallsBehind), Overloaded: o.Has(outcome.Overloaded)}
 	if o.Has(outcome.NotSteady) {
 		f.Unsteady = r.evidence.Reason()
-		if n, found := r.NoteOf(note.Unsteady); found {
+		if n, found := note.Find(r.NoteDetails, note.Unsteady); found {
 			f.Unsteady = n.Text // it adds the advice
 		}
 	}

@@ -1,8 +1,6 @@
 package result
 
 import (
-	"slices"
-
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 )
@@ -35,12 +33,4 @@ func (r *Result) SetWhy(m message.Message) { r.Why, r.messages.Why = m.String(),
 // SetIsolationNote is like SetWhy for Isolation.Note.
 func (r *Result) SetIsolationNote(m message.Message) {
 	r.Isolation.Note, r.messages.IsolationNote = m.String(), m
-}
-
-// NoteOf returns the first note that has one of the kinds.
-func (r *Result) NoteOf(kinds ...note.Kind) (n Note, found bool) {
-	if at := slices.IndexFunc(r.NoteDetails, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); at >= 0 {
-		return r.NoteDetails[at], true
-	}
-	return n, false
 }

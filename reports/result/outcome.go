@@ -55,7 +55,7 @@ func (r *Result) steadiness() outcome.Outcome {
 	case observed != 0:
 		return observed
 	}
-	if _, found := r.NoteOf(note.WarmupTooShort, note.WindowTooShort); found {
+	if _, found := note.Find(r.NoteDetails, note.WarmupTooShort, note.WindowTooShort); found {
 		return outcome.ShortWindow
 	}
 	return 0

@@ -7,12 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/message"
-	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
@@ -34,19 +31,6 @@ type Change struct {
 
 // Name returns the name of the changed setting or parameter.
 func (c Change) Name() string { return cmp.Or(c.Param, c.Setting) }
-
-// Flag returns the change as a flag of simulate run.
-func (c Change) Flag() string { return c.Message().String() }
-
-// Message returns the change as a reference to its setting.
-func (c Change) Message() message.Message {
-	name := names.Shown(c.Setting)
-	flag := message.SettingValue(name, shell.Quote(c.argument()))
-	if f, err := fieldNamed(c.Setting); err == nil && f.Kind == KindBool {
-		flag = message.Sprintf("%v%s", message.Setting(name), strings.TrimSuffix("="+c.Value, "=true"))
-	}
-	return message.Either(flag, message.SettingValue(name, c.argument()))
-}
 
 func (c Change) argument() string {
 	if c.Param == "" {
@@ -302,7 +286,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 
 func (s *Spec) gives(r *Run, c Change) bool {
 	switch given := s.givenFor(r); {
-	case s.SetByRows(strings.TrimSuffix(c.Setting+"."+c.Param, ".")), c.Setting != "param" && r.phases.all(c.Name()):
+	case s.rowIndex.Set(strings.TrimSuffix(c.Setting+"."+c.Param, ".")), c.Setting != "param" && r.phases.all(c.Name()):
 		return true
 	case c.Setting == "param":
 		return given.hasProtocolParam(c.Param)

@@ -101,7 +101,7 @@ func TestAlternativesOfZeros(t *testing.T) {
 		for _, a := range s.Alternatives(r) {
 			var flags []string
 			for _, c := range a.Changes {
-				flags = append(flags, strings.ReplaceAll(c.Flag(), "'", ""))
+				flags = append(flags, "--"+c.Setting+" "+c.argument())
 			}
 			all = append(all, strings.Join(flags, " "))
 		}
@@ -146,7 +146,7 @@ func TestDesignChoices(t *testing.T) {
 		{"protocol=2pl", Change{fullReplicationName, "", copiesAsync}, false},
 	} {
 		if _, r := specWith(t, c.settings); r.IsDesignChoice(c.change) != c.want {
-			t.Errorf("%s: %s is a design choice: want %t", c.settings, c.change.Flag(), c.want)
+			t.Errorf("%s: %v is a design choice: want %t", c.settings, c.change, c.want)
 		}
 	}
 	var assumptions []string

@@ -36,7 +36,7 @@ func (r *Run) CommandStating(program string, settings ...string) string {
 func (s *Spec) CommandFor(runs []Run, seeds string) string {
 	var protocols []string
 	var merged commandLine
-	conditional := s.ConditionalSettings()
+	conditional := s.conditionalSettings()
 	for i := range runs {
 		r := &runs[i]
 		if !slices.Contains(protocols, r.Protocol) {

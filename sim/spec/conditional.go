@@ -262,9 +262,7 @@ func (w *sweep) noteUncovered(all conditionals) {
 	}
 }
 
-// ConditionalSettings names the settings and parameters that the spec gives under conditions only, and that therefore
-// follow from its other settings. Expand must have been called.
-func (s *Spec) ConditionalSettings() (all []string) {
+func (s *Spec) conditionalSettings() (all []string) {
 	_, supplied := s.conditionals.keys()
 	for _, key := range supplied {
 		all = append(all, key[strings.IndexByte(key, '.')+1:])

@@ -70,11 +70,6 @@ func formatDeadlines(given []classValue[time.Duration]) string {
 	return strings.Join(terms, ",")
 }
 
-// AnyDeadline reports whether any of the runs sets a deadline.
-func AnyDeadline(runs ...Run) bool {
-	return slices.ContainsFunc(runs, func(r Run) bool { return r.Deadline != "" })
-}
-
 // Deadlines returns the deadline of each of w's classes, which is 0 if it has none. It returns nil if no class has one.
 func (r *Run) Deadlines(w txnproto.Workload) ([]time.Duration, error) {
 	given, err := parseDeadlines(cmp.Or(r.Deadline, noDeadline))

@@ -71,7 +71,7 @@ func (r *Run) FaultShape() fault.Shape {
 		services = append(services, fault.Oracle)
 	}
 	return fault.Shape{
-		Nodes: r.Machines, Shards: r.Shards, Replicas: r.CopiesOfShard(), Clients: r.AtStart().Clients, Zones: layout,
+		Nodes: r.Machines, Shards: r.Shards, Replicas: r.CopiesOfShard(), Clients: r.atStart().Clients, Zones: layout,
 		Services: services, LogicAtNodes: r.Logic == "node", OpenLoop: r.Rate > 0, Protocol: r.Protocol,
 	}
 }

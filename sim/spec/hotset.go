@@ -18,7 +18,7 @@ func (r *Run) KeepsHotSet(elapsed time.Duration, rounds uint64) bool {
 	if !r.movesHotSet() || r.changesOverTime() {
 		return false
 	}
-	start := r.AtStart()
+	start := r.atStart()
 	w := start.workload()
 	every, _ := param.Parse(param.OrDuration(param.Param{Kind: param.Float}), cmp.Or(w.values["every"], w.defaultOf("every"))) // It is valid.
 	return w.values["distribution"] == "moving-hotspot" && (elapsed < every.Duration || float64(rounds) < every.Float)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/kernel/station"
 )
 
 // This file has the settings of how a shard's log is written and sent.
@@ -107,13 +106,6 @@ func diskSyncField() Field {
 		Choices: oneOf(syncSerial, syncParallel),
 		Help:    "when a log disk starts a write's sync: serial (after the one in progress, together with all waiting writes) or parallel (at once)",
 	}, func(r *Run) *string { return &r.DiskSync })
-}
-
-// LogDisk returns the configuration of each log disk.
-func (r *Run) LogDisk() station.DiskConfig {
-	return station.DiskConfig{
-		Sync: r.Fsync, BytesPerSecond: r.DiskBandwidth, Parallel: r.DiskSync == syncParallel, Syncs: r.LogSyncs, CPU: r.CPULog,
-	}
 }
 
 // BlocksInLogWrites reports whether a replica does nothing else for its log while it syncs. A single copy without

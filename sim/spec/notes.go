@@ -26,9 +26,6 @@ type notes struct {
 	formerRulesAt int
 }
 
-// Ambiguities returns the lists of numbers that Notes warns of.
-func (s *Spec) Ambiguities() []quantity.Ambiguity { return s.notes.readings }
-
 type ambiguousParam struct {
 	name           string // without the PROTOCOL. prefix
 	interpretation string // how the value was parsed, for a message

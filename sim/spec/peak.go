@@ -160,7 +160,7 @@ func CheckMetricScope(r *Run, m metric.Metric) error {
 		return m.CheckZones(r.ReportedZones())
 	}
 	if m.OfPhase() {
-		return m.CheckPhases(r.MeasuredPhases())
+		return m.CheckPhases(r.Timetable().Measured(r.Warmup))
 	}
 	w, err := r.NewWorkload()
 	if err != nil {

@@ -19,14 +19,7 @@ import (
 	"interleave/workloads/phases"
 )
 
-// Phase is a period of a run.
-type Phase struct {
-	Name     string
-	From, To time.Duration     // since the clients started
-	Settings map[string]string // those that it gives; nil if none
-	Run      Run               // with those settings and no phases; it lacks the weights
-	Weights  []phases.Weight
-}
+type period = phases.Period[Run]
 
 // HasPhases reports whether the setting phases is set.
 func (r *Run) HasPhases() bool { return r.phases.list != nil }
@@ -34,43 +27,47 @@ func (r *Run) HasPhases() bool { return r.phases.list != nil }
 // changesOverTime reports whether the run has several phases, and is thus not meant to reach a steady state.
 func (r *Run) changesOverTime() bool { return len(r.phases.list) > 1 }
 
-// Phases returns the phases of the run, or nil.
-func (r *Run) Phases() []Phase {
-	var all []Phase
+// Timetable returns the phases of the run, each with its settings.
+func (r *Run) Timetable() phases.Timetable[Run] {
+	return phases.Timetable[Run]{Periods: r.periods(), Start: r.atStart()}
+}
+
+func (r *Run) periods() []period {
+	var all []period
 	var from time.Duration
 	for _, p := range r.phases.list {
-		resolved := Phase{Name: p.name, From: from, To: from + p.duration, Run: r.Clone()}
-		resolved.apply(&p)
+		resolved := period{Name: p.name, From: from, To: from + p.duration, Run: r.Clone()}
+		p.applyTo(&resolved)
 		all, from = append(all, resolved), resolved.To
 	}
 	return all
 }
 
-func (p *Phase) apply(given *phase) {
-	r := &p.Run
+func (p *phase) applyTo(resolved *period) {
+	r := &resolved.Run
 	r.phases = phaseList{}
 	if r.WorkloadParam == nil {
 		r.WorkloadParam = map[string]string{}
 	}
 	// A core mix and fractions exclude each other, so either replaces the other.
 	for _, share := range settingtable.OperationShares {
-		if given.get(share) != "" && workloads.CoreDistribution(r.WorkloadParam["mix"]) != "" {
+		if p.get(share) != "" && workloads.CoreDistribution(r.WorkloadParam["mix"]) != "" {
 			delete(r.WorkloadParam, "mix")
 		}
-		if workloads.CoreDistribution(given.get("mix")) != "" {
+		if workloads.CoreDistribution(p.get("mix")) != "" {
 			delete(r.WorkloadParam, share)
 		}
 	}
-	if given.settings != nil {
-		p.Settings = map[string]string{}
+	if p.settings != nil {
+		resolved.Settings = map[string]string{}
 	}
-	for _, c := range given.settings {
-		p.Settings[c.Setting] = c.Value
+	for _, c := range p.settings {
+		resolved.Settings[c.Setting] = c.Value
 		class, isWeight := strings.CutPrefix(c.Setting, weightPrefix)
 		switch {
 		case isWeight:
 			weight, _ := strconv.ParseFloat(c.Value, 64) // The parser has validated all values.
-			p.Weights = append(p.Weights, phases.Weight{Class: class, Value: weight})
+			resolved.Weights = append(resolved.Weights, phases.Weight{Class: class, Value: weight})
 		case slices.Contains(loadOfPhase, c.Setting):
 			f, _ := fieldNamed(c.Setting)
 			_ = f.set(r, c.Value)
@@ -80,14 +77,13 @@ func (p *Phase) apply(given *phase) {
 	}
 }
 
-// AtStart returns the run as it is assembled: with the settings of its first phase, and with the clients of the phase that has
-// the most.
-func (r *Run) AtStart() Run {
+// atStart returns Timetable.Start.
+func (r *Run) atStart() Run {
 	if !r.HasPhases() {
 		return *r
 	}
-	first := Phase{Run: r.Clone()}
-	first.apply(&r.phases.list[0])
+	first := period{Run: r.Clone()}
+	r.phases.list[0].applyTo(&first)
 	for _, p := range r.phases.list {
 		clients, _ := strconv.Atoi(p.get("clients"))
 		first.Run.Clients = max(first.Run.Clients, cmp.Or(clients, r.Clients))
@@ -97,14 +93,14 @@ func (r *Run) AtStart() Run {
 
 // NewWorkloads creates the workloads of all phases.
 func (r *Run) NewWorkloads() (*phases.Set, error) {
-	start := r.AtStart()
+	start := r.atStart()
 	start.WorkloadParam = r.WorkloadParam
 	own, err := start.newWorkload()
 	if err != nil || !r.HasPhases() {
 		return phases.Steady(own), err
 	}
 	set, instances := &phases.Set{}, map[string]int{}
-	for i, p := range r.Phases() {
+	for i, p := range r.periods() {
 		given, key := &r.phases.list[i], fmt.Sprint(p.Run.WorkloadParam) // fmt sorts the keys
 		if _, known := instances[key]; !known {
 			instances[key] = len(set.Instances)
@@ -135,9 +131,6 @@ func (p *phase) workloadSettings() []Change {
 	})
 }
 
-// SetByAllPhases reports whether the run's own value of a setting or workload parameter has no effect.
-func (r *Run) SetByAllPhases(name string) bool { return r.phases.all(name) }
-
 // all reports whether there are phases, and each of them gives a setting.
 func (l *phaseList) all(setting string) bool {
 	return l.list != nil && !slices.ContainsFunc(l.list, func(p phase) bool { return p.get(setting) == "" })
@@ -160,7 +153,7 @@ func (r *Run) phaseDefault(setting string) string {
 	case setting == "warmup" && r.changesOverTime(): // It leaves most of the first phase to be measured.
 		return units.Duration(min(max(baseWarmup, scaledWarmup(r.Clients, r.Rate, 0)), l.list[0].duration/4))
 	case setting == "clients" && l.all(setting):
-		return strconv.Itoa(r.AtStart().Clients)
+		return strconv.Itoa(r.atStart().Clients)
 	case (setting == "rate" || setting == "distribution") && l.all(setting):
 		return l.list[0].get(setting)
 	case setting == "distribution" && slices.ContainsFunc(l.list, func(p phase) bool { return p.get("theta") != "" && p.get(setting) == "" }):
@@ -199,19 +192,19 @@ func (v *validator) checkPhases() error {
 	case info.Clients > 0 || info.Requests > 0 || r.PerClient > 0:
 		return inapplicablef(phasesName, "workload", "workload %s has a fixed set of requests, which no phase can change: want another workload", r.Workload)
 	}
-	for i, p := range r.Phases() {
+	for i, p := range r.periods() {
 		given := &r.phases.list[i]
 		err := cmp.Or(checkPhaseLoad(r, &p), checkPhaseParams(r, &p.Run, given.workloadSettings()))
 		if err != nil {
 			return conflictOf([]string{phasesName}, given.errorf("%w", err))
 		}
 	}
-	start := r.AtStart()
+	start := r.atStart()
 	whole := validator{run: &start, protocol: v.protocol}
 	return whole.checkClockRange()
 }
 
-func checkPhaseLoad(r *Run, p *Phase) error {
+func checkPhaseLoad(r *Run, p *period) error {
 	gives := func(setting string) bool { return p.Settings[setting] != "" }
 	in, open := &p.Run, r.Rate > 0
 	switch {
@@ -277,7 +270,7 @@ func (u usage) phaseNotes() (texts []string) {
 		}
 	}
 	noted := map[string]bool{}
-	for i, p := range r.Phases() {
+	for i, p := range r.periods() {
 		owner := paramOwnersOf(&p.Run)[0]
 		for _, c := range r.phases.list[i].settings {
 			d := param.Find(owner.declared, c.Setting)
@@ -295,16 +288,5 @@ func (u usage) phaseNotes() (texts []string) {
 
 // metInPhase reports whether a phase of r meets the conditions of a parameter. owner is its index in paramOwnersOf.
 func (r *Run) metInPhase(owner int, d *txnproto.Param) bool {
-	return slices.ContainsFunc(r.Phases(), func(p Phase) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
-}
-
-// MeasuredPhases names the phases that do not end within the warm-up.
-func (r *Run) MeasuredPhases() (names []string) {
-	var end time.Duration
-	for _, p := range r.phases.list {
-		if end += p.duration; end > r.Warmup {
-			names = append(names, p.name)
-		}
-	}
-	return names
+	return slices.ContainsFunc(r.periods(), func(p period) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
 }

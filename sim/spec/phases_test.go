@@ -64,7 +64,7 @@ func TestPhaseHasTheRunsOtherSettings(t *testing.T) {
 			t.Errorf("%s: %v", c.settings, err)
 			continue
 		}
-		p := runs[0].Phases()
+		p := runs[0].periods()
 		if first, second := p[0].Run.Get(c.setting), p[1].Run.Get(c.setting); first != c.first || second != c.second {
 			t.Errorf("%s: %s is %q and %q", c.settings, c.setting, first, second)
 		}

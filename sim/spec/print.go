@@ -31,7 +31,7 @@ func (s *Spec) printer() printer {
 	all := assignments{}
 	maps.Copy(all, s.unselected)
 	maps.Copy(all, s.given)
-	return printer{given: all, runs: runs, conditional: s.ConditionalSettings()}
+	return printer{given: all, runs: runs, conditional: s.conditionalSettings()}
 }
 
 // printer writes a spec file. It takes the defaults to show from the spec's runs.

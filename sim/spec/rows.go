@@ -53,27 +53,6 @@ func (s *Spec) Rows() []namedrows.Row {
 	return rows
 }
 
-// RowIndex returns the index in Rows of the row that a run of the last call to Expand belongs to. ok is false if the
-// run has no row.
-func (s *Spec) RowIndex(r *Run) (index int, ok bool) {
-	if s.rowsByKey == nil {
-		return 0, false
-	}
-	if index, ok = s.rowOf[r.Command()]; ok {
-		return index, true
-	}
-	index, ok = s.rowsByKey()[r.ExperimentKey()] // The run may have been stored under former rules.
-	return index, ok
-}
-
-// SetByRows reports whether a named row sets a setting, or any of its parameters, to a value that the spec does not
-// otherwise give.
-func (s *Spec) SetByRows(name string) bool {
-	return slices.ContainsFunc(s.rows, func(row namedRow) bool {
-		return !row.selects() && slices.ContainsFunc(sortedKeys(row.given), func(key string) bool { return key == name || strings.HasPrefix(key, name+".") })
-	})
-}
-
 // A namedRow is an entry of the setting rows. If the spec gives all of its values, the row selects runs of the spec's
 // sweep. Otherwise it has a sweep of its own, in which its values replace those of the spec.
 type namedRow struct {

@@ -21,7 +21,7 @@ func rowRuns(text, flags string, settings ...string) (string, error) {
 		var all []string
 		for i := range runs {
 			words := []string{runs[i].Protocol}
-			if at, ok := s.RowIndex(&runs[i]); ok {
+			if at, ok := s.Provenance().Rows.Index(&runs[i]); ok {
 				words[0] = rows[at].Name
 			}
 			for _, name := range settings {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"interleave/sim/spec/provenance"
 )
 
 // rowSweep turns the sweep of a spec into the runs of its named rows.
@@ -19,7 +21,7 @@ type rowSweep struct {
 
 // newRowSweep parses the named rows of s. It returns nil if there are none.
 func (s *Spec) newRowSweep() (*rowSweep, error) {
-	s.rows, s.rowOf, s.rowsByKey = nil, nil, nil
+	s.rows, s.rowIndex = nil, provenance.Rows{}
 	if !s.given.has(rowsName) {
 		return nil, nil
 	}
@@ -30,8 +32,13 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	if s.rows = s.dropOverriddenRows(rows); len(s.rows) == 0 {
 		return nil, nil
 	}
-	s.rowOf = map[string]int{}
-	return &rowSweep{rows: s.rows, rowOf: s.rowOf, lostTo: map[int]int{}}, nil
+	s.rowIndex.ByCommand = map[string]int{}
+	for _, row := range s.rows {
+		if !row.selects() {
+			s.rowIndex.Keys = append(s.rowIndex.Keys, sortedKeys(row.given)...)
+		}
+	}
+	return &rowSweep{rows: s.rows, rowOf: s.rowIndex.ByCommand, lostTo: map[int]int{}}, nil
 }
 
 // expand returns the runs of the rows, given the expanded sweep of the spec. It rejects a setting of the spec that

@@ -24,15 +24,10 @@ func sharedCPUsField() Field {
 	return f
 }
 
-// CPUSharing returns the value of shared-cpus.
-func (r *Run) CPUSharing() cpushare.Sharing {
-	sharing, _ := cpushare.Parse(r.SharedCPUs) // Validate reports an error
-	return sharing
-}
-
 // limitsCPUs reports whether any node has a limited number of CPUs.
 func (r *Run) limitsCPUs() bool {
-	return r.CPUs > 0 || slices.ContainsFunc(r.CPUSharing().Groups, func(g cpushare.Group) bool {
+	sharing, _ := cpushare.Parse(r.SharedCPUs) // Validate reports an error
+	return r.CPUs > 0 || slices.ContainsFunc(sharing.Groups, func(g cpushare.Group) bool {
 		return g.CPUs > 0 && len(g.Nodes) > 0
 	})
 }

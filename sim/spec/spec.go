@@ -35,6 +35,7 @@ import (
 	"sync"
 
 	"interleave/internal/base/message"
+	"interleave/sim/spec/provenance"
 	"interleave/sim/spec/testbed"
 )
 
@@ -57,16 +58,20 @@ type Spec struct {
 	converted testbed.Origin
 	// unselected has the spec file's parameters of the protocols that do not run. Expand moves them out of given.
 	unselected assignments
-	// Expand sets these for the named rows. rowOf has the index of each run's row, by the run's command.
-	rows      []namedRow
-	rowOf     map[string]int
-	rowsByKey func() map[string]int // the same by Run.ExperimentKey, computed on demand
+	// Expand sets these for the named rows.
+	rows     []namedRow
+	rowIndex provenance.Rows
 	// Expand also parses the setting conditional.
 	conditionals conditionals
 }
 
-// Conversion returns the zero value unless the spec was loaded from the configuration of a testbed.
-func (s *Spec) Conversion() testbed.Origin { return s.converted }
+// Provenance returns what loading and expanding have found out about the sources of the settings.
+func (s *Spec) Provenance() provenance.Record {
+	return provenance.Record{
+		Notes: s.notes.messages, Ambiguities: s.notes.readings, Testbed: s.converted, Ignored: append([]string(nil), s.unread...),
+		Unselected: s.unselectedOwners(), Conditional: s.conditionalSettings(), Rows: s.rowIndex,
+	}
+}
 
 // New returns the spec of the default comparison.
 func New() *Spec { return &Spec{given: assignments{}, overrides: overrides{}} }
@@ -210,7 +215,7 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	s.notes.add(skipped...)
 	if named != nil {
 		s.notes.add(named.notesOn(runs)...)
-		s.rowsByKey = sync.OnceValue(func() map[string]int { return named.byKey(runs) })
+		s.rowIndex.ByKey = sync.OnceValue(func() map[string]int { return named.byKey(runs) })
 	}
 	s.notes.add(idle...)
 	return runs, nil
@@ -227,6 +232,3 @@ func (s *Spec) validate(runs []Run) error {
 
 // Notes returns warnings about the settings, such as those that have no effect or were overridden.
 func (s *Spec) Notes() []string { return message.Strings(s.notes.messages) }
-
-// NoteMessages returns Notes with their references to settings, for the web UI.
-func (s *Spec) NoteMessages() []message.Message { return s.notes.messages }

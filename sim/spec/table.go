@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/clock"
 	"interleave/internal/kernel/rng"
+	"interleave/sim/spec/unknownfield"
 	"interleave/txnproto/engine/client"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
@@ -568,9 +569,9 @@ func fieldNamed(name string) (*Field, error) {
 	}
 	known := names.AllShown(fieldNames())
 	if hints := names.Hints(name, known); len(hints) > 0 {
-		return nil, &UnknownField{name, hints[0].Name}
+		return nil, &unknownfield.Error{Name: name, Nearest: hints[0].Name}
 	}
-	return nil, &UnknownField{name, names.Nearest(name, known)}
+	return nil, &unknownfield.Error{Name: name, Nearest: names.Nearest(name, known)}
 }
 
 func fieldNames() []string { return fieldTable.names(func(*Field) bool { return true }) }

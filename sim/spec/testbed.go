@@ -9,10 +9,6 @@ import (
 	"interleave/sim/spec/testbed"
 )
 
-// IgnoredTestbedSettings names the macros or XML elements of a loaded testbed configuration that had no effect,
-// except for connection details.
-func (s *Spec) IgnoredTestbedSettings() []string { return append([]string(nil), s.unread...) }
-
 // loadTestbed reads data if it is the configuration of another testbed, and reports whether it is.
 func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	if testbed.Detect(data) == testbed.None {

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/rng"
+	"interleave/internal/kernel/station"
 )
 
 // Timeouts are the failure detection parameters of a run, with defaults applied.
@@ -82,7 +83,7 @@ type delays struct {
 }
 
 func delaysOf(r *Run) delays {
-	d := delays{logWrite: r.LogDisk().WriteTime()}
+	d := delays{logWrite: station.DiskConfig{Sync: r.Fsync, Syncs: r.LogSyncs, CPU: r.CPULog}.WriteTime()}
 	net, err := r.Topology()
 	if err != nil {
 		return d // the run fails with this error when it builds the network

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/sim/spec/provenance"
 	"interleave/txnproto"
 )
 
@@ -26,29 +27,8 @@ func (s *Spec) setAsideUnselected(runs []Run) {
 		delete(s.given, key)
 	}
 	if len(s.unselected) > before {
-		s.notes.add(s.unselectedNote(nil)[0])
+		s.notes.add(provenance.UnselectedNote(s.unselectedOwners()))
 	}
-}
-
-// unselectedNote returns the note on s.unselected, without the given protocols. It returns nil if no other remains.
-func (s *Spec) unselectedNote(except []string) []string {
-	var owners []string
-	for _, key := range sortedKeys(s.unselected) {
-		if owner, _, _ := strings.Cut(strings.TrimPrefix(key, "param."), "."); !slices.Contains(except, owner) {
-			owners = append(owners, owner)
-		}
-	}
-	if owners == nil {
-		return nil
-	}
-	return []string{"ignoring the spec file's parameters of protocols that are not selected: " + strings.Join(slices.Compact(owners), ", ")}
-}
-
-// NotesAmong returns Notes for one of several expansions of a spec file, which together select the given protocols.
-func (s *Spec) NotesAmong(protocols []string) []string {
-	own := s.unselectedNote(nil)
-	others := slices.DeleteFunc(s.Notes(), func(note string) bool { return slices.Contains(own, note) })
-	return append(others, s.unselectedNote(protocols)...)
 }
 
 func areValidParams(protocol, name string, values []string) bool {
@@ -57,4 +37,13 @@ func areValidParams(protocol, name string, values []string) bool {
 		_, err := txnproto.NewParams(p.Name, p.Params, map[string]string{name: value})
 		return err != nil
 	})
+}
+
+// unselectedOwners names the protocols of s.unselected.
+func (s *Spec) unselectedOwners() (owners []string) {
+	for _, key := range sortedKeys(s.unselected) {
+		owner, _, _ := strings.Cut(strings.TrimPrefix(key, "param."), ".")
+		owners = append(owners, owner)
+	}
+	return slices.Compact(owners)
 }

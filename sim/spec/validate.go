@@ -151,7 +151,7 @@ func checkWorkload(r *Run) error {
 	}
 	set, err := r.NewWorkloads()
 	if err == nil {
-		err = checkWorkloadUse(new(r.AtStart()), set)
+		err = checkWorkloadUse(new(r.atStart()), set)
 	}
 	if err == nil && r.changesOverTime() {
 		err = checkPhaseInserts(r)

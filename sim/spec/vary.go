@@ -105,7 +105,7 @@ func (s *Spec) AlternativesTo(r *Run, name, values string) ([]Alternative, error
 	if unknown == nil {
 		name = matches[0]
 	}
-	if r.SetByAllPhases(name) {
+	if r.phases.all(name) {
 		return nil, fmt.Errorf("every phase sets %s, so the run's own value has no effect: want it left out of a phase", name)
 	}
 	if f, err := fieldNamed(names.Resolve(name)); err == nil {

@@ -18,23 +18,9 @@ const maxExerciseText = 64 << 10
 // multiversion notation has.
 //
 // A lock or validation exercise is not a Schedule. For one, only the second result is set, in the
-// internal form that simulate schedule runs. Otherwise that result is nil.
-func ParseExercise(text string) (*Schedule, *notation.Exercise, error) {
-	s, exercise, _, err := ParseSource(text)
-	return s, exercise, err
-}
-
-// parseResult has either a schedule or an exercise.
-type parseResult struct {
-	schedule *Schedule
-	exercise *notation.Exercise // its steps have their own places in the text
-	spans    []notation.Span    // the place of each of schedule.Ops
-	unused   []string           // see parser.unused
-	prose    string             // see parser.prose
-}
-
-// ParseSource is like [ParseExercise], and also returns the place of each of the schedule's operations in the text.
-func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
+// internal form that simulate schedule runs. Otherwise that result is nil, and the third has the place of each
+// operation in the text.
+func ParseExercise(text string) (*Schedule, *notation.Exercise, []notation.Span, error) {
 	source, err := parseSingle(text)
 	if s := source.schedule; s != nil {
 		s.Unused = source.unused
@@ -44,6 +30,15 @@ func ParseSource(text string) (*Schedule, *notation.Exercise, []notation.Span, e
 		}
 	}
 	return source.schedule, source.exercise, source.spans, err
+}
+
+// parseResult has either a schedule or an exercise.
+type parseResult struct {
+	schedule *Schedule
+	exercise *notation.Exercise // its steps have their own places in the text
+	spans    []notation.Span    // the place of each of schedule.Ops
+	unused   []string           // see parser.unused
+	prose    string             // see parser.prose
 }
 
 // parseUntitled reads a schedule or an exercise that has no title.

@@ -8,7 +8,7 @@ import (
 
 // readExercise returns the canonical form of what ParseExercise reads.
 func readExercise(text string) (string, error) {
-	switch s, e, err := ParseExercise(text); {
+	switch s, e, _, err := ParseExercise(text); {
 	case err != nil:
 		return "", err
 	case e != nil && e.Timestamps != nil:
@@ -117,7 +117,7 @@ func TestExerciseKeepsReleasedMeanings(t *testing.T) {
 		"s1(p) w1(x) rb1(p) c1": "s1(p) w1(x) rb1(p) c1", "S1(A) w1(A) rb1(A)": "s1(A) w1(A) rb1(A)", "U1(A) W1(A)": "u1(A) w1(A)",
 		"T: r1(x) w2(x)": "T: r1(x) w2(x)", "x1=5 v1=2; r1(x1) w1(v1)": "init x1=5 v1=2; r1(x1) w1(v1)", "TA: r(x) TB: w(x)": "r1(x) w2(x)",
 	})
-	s, _, err := ParseExercise("S1(A) W2(A)")
+	s, _, _, err := ParseExercise("S1(A) W2(A)")
 	if err != nil || !strings.Contains(strings.Join(s.Warnings(), ""), "For a shared lock, write sl1(A)") {
 		t.Errorf("no warning: %v, %v", s, err)
 	}

@@ -62,7 +62,7 @@ func TestZeroInitialTimestamps(t *testing.T) {
 		"RTS(x)=0 r1(x) w0(x)":                               "r1(x) w0(x)",
 		"RTS(x)=0 TS(T1)=7 TS(T2)=3 w1(x,8) w2(x, 0)":        "TS(T1)=7 TS(T2)=3 w1(x=8) w2(x=0)",
 	} {
-		if s, _, err := ParseExercise(text); err != nil || s.String() != want {
+		if s, _, _, err := ParseExercise(text); err != nil || s.String() != want {
 			t.Errorf("%s: %v, %v; want %s", text, s, err, want)
 		}
 	}

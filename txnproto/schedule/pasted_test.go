@@ -65,7 +65,7 @@ func TestTitlesAreSkipped(t *testing.T) {
 		"Consider the following schedule:\nS: ", "Exercise 18.2\nTransactions: T1, T2\n", "3. Consider the following schedule.\n",
 		"Example 5 - a write after a read\n", "Checkpoint 2: conflict serializability\n", "Write skew\n", "Read committed\n",
 	} {
-		s, _, spans, err := ParseSource(title + ops)
+		s, _, spans, err := ParseExercise(title + ops)
 		if err != nil {
 			t.Errorf("%q: %v", title, err)
 			continue
@@ -81,7 +81,7 @@ func TestTitlesAreSkipped(t *testing.T) {
 		"Exercise 3.1: values\nx=5\nr1(x)":                  "init x=5; r1(x)",
 		"Exercise 3.1: a table\nT1    T2\nr(x)\n      w(x)": "r1(x) w2(x)",
 	})
-	_, e, err := ParseExercise("Exercise 18.4: Which request waits?\nS1(A) X2(A)")
+	_, e, _, err := ParseExercise("Exercise 18.4: Which request waits?\nS1(A) X2(A)")
 	if want := `Skipped as a title: "Exercise 18.4: Which request waits?".`; err != nil || !slices.Equal(e.Notes, []string{want}) {
 		t.Errorf("got %v, %v, want the note %s", e, err, want)
 	}
@@ -106,7 +106,7 @@ func TestMistakesAreNotTitles(t *testing.T) {
 	wantRefusals(t, "initial value: write x=100", "Initially x is 100\nr1(x)", "Exercise 2.1\nAssume that x is 100.\nr1(x)", "Exercise 2.1\nInitially x is 100\nr1(x)")
 	wantRefusals(t, "line 1, column 1", "Is this serializable?")
 	// These words include all items, so Parse reads them as a header.
-	if s, _, err := ParseExercise("fetch x\nw2(x)"); err != nil || s.Title != "fetch x" {
+	if s, _, _, err := ParseExercise("fetch x\nw2(x)"); err != nil || s.Title != "fetch x" {
 		t.Errorf("got %+v, %v, want a note on the first line", s, err)
 	}
 }
@@ -163,7 +163,7 @@ func TestPlacesAreThoseOfTheUsersText(t *testing.T) {
 		"TS(T₁)=2 TS(T₂)=1 $sl_1(A)$ X(T2,  B) c1":               {"sl_1(A)", "X(T2,  B)", "c1"},
 		"T        U\nR(A,  B)\n         R(A)\n         validate": {"R(A,  B)", "R(A)", "validate"},
 	} {
-		_, e, spans, err := ParseSource(text)
+		_, e, spans, err := ParseExercise(text)
 		if err != nil {
 			t.Errorf("%q: %v", text, err)
 			continue
@@ -190,7 +190,7 @@ func TestMultiversionNotationIsRefused(t *testing.T) {
 	} {
 		wantExercises(t, map[string]string{text: text})
 	}
-	if s, _, err := ParseExercise("init x0=0 x1=0 r1(x0) w1(x1)"); err != nil || len(s.Warnings()) > 0 {
+	if s, _, _, err := ParseExercise("init x0=0 x1=0 r1(x0) w1(x1)"); err != nil || len(s.Warnings()) > 0 {
 		t.Errorf("declared items: got %v, %v", s, err)
 	}
 }
@@ -230,7 +230,7 @@ func TestSkippedTextIsNamedFirst(t *testing.T) {
 		"Time | T1 | T2 | x\nt1 | r(x) | | 0\nt2 | | w(x) | 7": "",
 		"T1: r(x)\nT2:      w(x=5) // the last step":           "",
 	} {
-		s, _, err := ParseExercise(text)
+		s, _, _, err := ParseExercise(text)
 		if err != nil {
 			t.Errorf("%q: %v", text, err)
 			continue

@@ -83,7 +83,7 @@ func Caveats(conclusions ...*rank.Conclusion) (critical, warnings []string) {
 
 // Notes returns the notes on the settings and on the runs.
 func Notes(s *spec.Spec, results []*result.Result) (list webtext.NoteList) {
-	list.Add(s.NoteMessages()...)
+	list.Add(s.Provenance().Notes...)
 	w := runtext.Writer{Set: runset.New(results)}
 	list.AddText(w.Describe(whyUnfinished)...)
 	for i, own := range runtext.OwnSettingsAmong(results) {

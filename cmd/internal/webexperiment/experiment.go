@@ -105,7 +105,7 @@ func newExperiment(address string) (*experiment, error) {
 	if e.plan, err = planners[e.kind.Command](s, e.kind); err != nil {
 		return nil, err
 	}
-	e.link, e.notes = e.canonicalLink(s), s.NoteMessages()
+	e.link, e.notes = e.canonicalLink(s), s.Provenance().Notes
 	e.archive = newArchive(e.opened)
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
 		follow := func(searches []*loadsearch.Peak) { e.searches = searches }

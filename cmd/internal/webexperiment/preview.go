@@ -1,6 +1,7 @@
 package webexperiment
 
 import (
+	"interleave/experiments/search"
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
@@ -34,7 +35,7 @@ func newPreviewer(s *spec.Spec, runs []spec.Run, timelines *timelineLinks) (*pre
 	for i := range names {
 		names[i].weak = false // Only a result says what its protocol guarantees.
 	}
-	p.plotter = newPlotter(names, measuresFor(spec.AnyDeadline(runs...)), timelines)
+	p.plotter = newPlotter(names, measuresFor(search.AnyDeadline(runs...)), timelines)
 	if p.heading = "Comparing " + units.Plural(len(p.series.ids), "protocol"); len(p.series.ids) == 1 {
 		p.heading = "Measuring " + names[0].inSentence()
 	}

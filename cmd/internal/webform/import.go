@@ -102,8 +102,8 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 	if _, _, err := link.Open(); err != nil {
 		return nil, err
 	}
-	notes := webtext.Browser.RenderAll(s.NoteMessages())
-	if ignored := s.IgnoredTestbedSettings(); len(ignored) > 0 {
+	notes := webtext.Browser.RenderAll(s.Provenance().Notes)
+	if ignored := s.Provenance().Ignored; len(ignored) > 0 {
 		notes = append(notes, "ignored: "+strings.Join(ignored, ", "))
 	}
 	for _, name := range append([]string{"history", "data-dir", "question", "source", "figures", "metric"}, settingtable.LayoutKeys...) {

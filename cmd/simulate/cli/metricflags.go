@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/experiments/search"
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
@@ -181,7 +182,7 @@ type metricScope struct {
 func scopeOfRuns(runs []spec.Run) metricScope {
 	var phases []string
 	for i := 0; i < len(runs) && phases == nil; i++ {
-		phases = runs[i].MeasuredPhases()
+		phases = runs[i].Timetable().Measured(runs[i].Warmup)
 	}
 	return metricScope{
 		phases: phases,
@@ -191,7 +192,7 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 			}
 			return all
 		},
-		deadline: spec.AnyDeadline(runs...),
+		deadline: search.AnyDeadline(runs...),
 		finite:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.FiniteRequests() > 0 && r.Warmup == 0 }),
 		faults:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }),
 		baseline: slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.HasFaults() }),

@@ -126,7 +126,7 @@ func (cmd *runCommand) printSpec(c *cobra.Command) error {
 		}
 	}
 	text := s.ASCIIYAML()
-	if ignored := s.IgnoredTestbedSettings(); ignored != nil {
+	if ignored := s.Provenance().Ignored; ignored != nil {
 		text += "\n# These settings of the configuration were ignored:\n" + strings.Join(layout.Fill("#   ", "#   ", ignored, 80), "\n") + "\n"
 	}
 	_, err = io.WriteString(cmd.env.out, text)

@@ -91,7 +91,7 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 		if name := s.command.Name(); name != "run" && name != "measure" && merged.Get("metric") != "" {
 			env.notef("the spec's metric has no effect on %s, only on run, report, compare and nightly", name)
 		}
-		noteOtherReadings(env, s.command, merged.Ambiguities())
+		noteOtherReadings(env, s.command, merged.Provenance().Ambiguities)
 		noteLostPercent(env, metric.Threshold, merged.Texts("subject-to")...)
 		noteUniformKeys(env, s.command, merged, runs)
 		if s.command.Flags().Changed(protofile.Flag) {
@@ -104,7 +104,7 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 // noteUniformKeys says how to skip the uniform keys that run beside a given skew, unless they take only seconds.
 func noteUniformKeys(env *environment, c *cobra.Command, s *spec.Spec, runs []spec.Run) {
 	const manyRequests, longDuration = 20_000, 30 * time.Second
-	if s.Texts("theta") == nil || s.SetByRows("distribution") || c.Flags().Changed("print-spec") {
+	if s.Texts("theta") == nil || s.Provenance().Rows.Set("distribution") || c.Flags().Changed("print-spec") {
 		return
 	}
 	long := c.Name() != "run" || anyEnabled(c, "until") || hasPeaks(runs)

@@ -16,7 +16,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
-	"interleave/sim/spec"
+	"interleave/sim/spec/unknownfield"
 )
 
 // rejectUnknownCommand validates the arguments of the root command, which takes none.
@@ -104,7 +104,7 @@ func flagError(c *cobra.Command, err error) error {
 // flagInSpecError adds a hint to err if a spec file has a key that is only a flag of c. Otherwise it returns nil.
 func flagInSpecError(c *cobra.Command, err error) error {
 	var badInput exit.InputError
-	var unknown *spec.UnknownField
+	var unknown *unknownfield.Error
 	if !errors.As(err, &badInput) || !errors.As(badInput.Cause(), &unknown) || c.Flags().Lookup(unknown.Name) == nil {
 		return nil
 	}
@@ -135,7 +135,7 @@ func unknownFlagError(c *cobra.Command, name string) error {
 		advice = append(advice, strings.TrimSpace("--"+h.Name+" "+h.Example)+" to "+h.Purpose)
 	}
 	for _, flag := range []string{"workload-param", "param"} {
-		if param, owners := (&spec.UnknownField{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
+		if param, owners := (&unknownfield.Error{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
 			advice = append(advice, fmt.Sprintf("--%s %s=VALUE to set this parameter of %s", flag, param, owners))
 		}
 	}

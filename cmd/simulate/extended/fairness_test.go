@@ -44,7 +44,7 @@ func TestOmittedReadsAreNoted(t *testing.T) {
 		read  string
 		noted bool
 	}{{omitted, "0.95", true}, {omitted, "0.1", false}, {declared, "0.95", false}} {
-		if _, noted := c.p.results(run + " --read " + c.read)[0].NoteOf(note.UndeclaredReads); noted != c.noted {
+		if _, noted := note.Find(c.p.results(run + " --read " + c.read)[0].NoteDetails, note.UndeclaredReads); noted != c.noted {
 			t.Errorf("read %s: noted is %v, want %v", c.read, noted, c.noted)
 		}
 	}

@@ -157,9 +157,9 @@ func (n Note) For(scope string) string {
 	return n.Kind.With(n.Args).Text
 }
 
-// Find returns the first note of a kind.
-func Find(notes []Note, kind Kind) (n Note, found bool) {
-	if i := slices.IndexFunc(notes, func(n Note) bool { return n.Kind == kind }); i >= 0 {
+// Find returns the first note that has one of the kinds.
+func Find(notes []Note, kinds ...Kind) (n Note, found bool) {
+	if i := slices.IndexFunc(notes, func(n Note) bool { return slices.Contains(kinds, n.Kind) }); i >= 0 {
 		return notes[i], true
 	}
 	return Note{}, false

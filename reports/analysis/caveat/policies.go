@@ -19,6 +19,6 @@ func OfPolicies(leader Side, behind []Side) List {
 
 // policyNoted returns the name of a policy that has a note of one of the kinds, or "".
 func (s Side) policyNoted(kinds ...note.Kind) string {
-	n, _ := s.Runs[0].NoteOf(kinds...)
+	n, _ := note.Find(s.Runs[0].NoteDetails, kinds...)
 	return n.Args.Subject
 }

@@ -92,7 +92,7 @@ func (s Side) steadiness(state steady.State) List {
 		c.Detail = string(state.Evidence.Verdict)
 	default:
 		c.Advice = state.Remedy
-		c.Evidence, _ = state.Evidence.NoteOf(note.Unsteady)
+		c.Evidence, _ = note.Find(state.Evidence.NoteDetails, note.Unsteady)
 	}
 	return List{c}
 }
@@ -144,7 +144,7 @@ func (s Side) overload(state steady.State) List {
 // noFault returns a caveat if a fault of the plan never took effect.
 func (s Side) noFault() List {
 	for _, r := range s.Runs {
-		n, found := r.NoteOf(note.FaultNotStarted, note.FaultWithoutEffect)
+		n, found := note.Find(r.NoteDetails, note.FaultNotStarted, note.FaultWithoutEffect)
 		if !found || r.Verdict.Failed() {
 			continue
 		}

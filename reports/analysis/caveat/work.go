@@ -114,7 +114,7 @@ func (s Side) losses() (all List) {
 		keepsAborting := slices.ContainsFunc(s.Runs[0].NeverCommitted(), func(k result.Class) bool { return class == "" || k.Name == class })
 		x, errors := s.share(class, lost), s.share(class, endedByError).value()
 		if errors > 0 && errors+x.value() > outcome.MaxFailed {
-			first, _ := s.Runs[0].NoteOf(note.ScriptFailures)
+			first, _ := note.Find(s.Runs[0].NoteDetails, note.ScriptFailures)
 			all = append(all, Caveat{Kind: Errors, Group: class, Value: errors, Evidence: first})
 		}
 		switch {
@@ -239,7 +239,7 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 	}
 	// A workload that drifts rolls back more in a longer run.
 	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
-	if _, drifts := s.Runs[0].NoteOf(note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
+	if _, drifts := note.Find(s.Runs[0].NoteDetails, note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
 		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
 	}
 	return List{worst}

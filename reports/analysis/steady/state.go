@@ -96,7 +96,7 @@ var NoteKinds = []note.Kind{note.Unsteady, note.WarmupTooShort, note.WindowTooSh
 
 func remedyOf(runs []*result.Result) note.Changes {
 	for _, r := range runs {
-		if n, found := r.NoteOf(NoteKinds...); found && n.Args.Changes != nil {
+		if n, found := note.Find(r.NoteDetails, NoteKinds...); found && n.Args.Changes != nil {
 			return n.Args.Changes
 		}
 	}

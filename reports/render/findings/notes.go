@@ -93,7 +93,7 @@ func notesOf(w *runtext.Writer, r *result.Result) []note.Note {
 
 // whyNoCommits describes a run without commits that no note or caveat explains, and returns "" for others.
 func whyNoCommits(r *result.Result) string {
-	_, noted := r.NoteOf(note.NothingCommitted)
+	_, noted := note.Find(r.NoteDetails, note.NothingCommitted)
 	text := note.NothingCommitted.Note().Text
 	switch reasons := tally.NamesByCount(r.Aborts); {
 	case r.Verdict.Failed(), r.Committed > 0, noted, caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Has(caveat.MissingClass, caveat.GivenUp):

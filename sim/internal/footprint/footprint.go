@@ -35,7 +35,7 @@ type Estimate struct {
 
 // Of estimates a valid run.
 func Of(r *spec.Run) Estimate {
-	r = new(r.AtStart())
+	r = new(r.Timetable().Start)
 	var parts []Estimate
 	var total memlimit.Bytes
 	add := func(bytes int64, format string, values ...any) {

@@ -9,6 +9,7 @@ import (
 	"interleave/reports/render/summary"
 	"interleave/sim/pool/seeds"
 	"interleave/sim/spec"
+	"interleave/workloads/phases"
 )
 
 // limitResolution is the precision of a Limit: it stops when the limit is known to within load/limitResolution, or to
@@ -43,12 +44,13 @@ func NewLimits(runs []spec.Run, condition *Condition) ([]*Limit, error) {
 		} else {
 			unloaded.Clients = 1
 		}
+		periods := unloaded.Timetable().Periods
 		switch key := seeds.Key(unloaded); {
 		case unloaded.Peak:
 			return nil, exit.Badf("until: cannot be used with clients peak, which is a search too: want only one of them; subject-to bounds a peak")
 		case unloaded.DedicatedClients && unloaded.Rate == 0:
 			return nil, exit.Badf("until: cannot be used with dedicated clients, whose mix of commits changes with the load: want a sweep of clients instead")
-		case unloaded.SetByAllPhases(l.setting):
+		case periods != nil && !slices.ContainsFunc(periods, func(p phases.Period[spec.Run]) bool { return p.Settings[l.setting] == "" }):
 			return nil, exit.Badf("until: every phase sets %s, so the search cannot change it: want a phase that leaves it out", l.setting)
 		case starts[key]:
 			return nil, exit.Badf("until: %s has several values: want one starting value for the search", l.setting)

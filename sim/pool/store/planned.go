@@ -15,7 +15,7 @@ import (
 // arranged as the real results will be, before anything is simulated.
 func Planned(s *spec.Spec, runs []spec.Run) ([]*result.Result, error) {
 	results, rows := make([]*result.Result, len(runs)), s.Rows()
-	conditional := s.ConditionalSettings()
+	origin := s.Provenance()
 	for i := range runs {
 		run := &runs[i]
 		settings, err := json.Marshal(run)
@@ -25,10 +25,10 @@ func Planned(s *spec.Spec, runs []spec.Run) ([]*result.Result, error) {
 		defaults := maps.Clone(txnproto.MustProtocol(run.Protocol).Defaults)
 		maps.DeleteFunc(defaults, func(name, value string) bool { return !run.Uses(name) || run.Get(name) != value }) // order: each entry is tested independently
 		results[i] = &result.Result{
-			Spec: settings, Command: run.Command(), FixedSettings: run.FixedSettings(), ConditionalSettings: conditional,
+			Spec: settings, Command: run.Command(), FixedSettings: run.FixedSettings(), ConditionalSettings: origin.Conditional,
 			Execution: &result.Execution{Defaults: defaults, Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)},
 		}
-		if at, ok := s.RowIndex(run); ok {
+		if at, ok := origin.Rows.Index(run); ok {
 			results[i].Row = rows[at].At(at)
 		}
 	}

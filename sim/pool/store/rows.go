@@ -11,8 +11,8 @@ import (
 // name their rows differently share stored runs, so a run's file has no row, and NameRows copies the results that it names.
 // It adds the conditional settings of s, and whether its seeds are automatic, in the same way.
 func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
-	rows, conditional := s.Rows(), s.ConditionalSettings()
-	if rows == nil && conditional == nil && !s.HasAutoSeeds() {
+	rows, origin := s.Rows(), s.Provenance()
+	if rows == nil && origin.Conditional == nil && !s.HasAutoSeeds() {
 		return results
 	}
 	named := slices.Clone(results)
@@ -25,8 +25,8 @@ func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
 			continue
 		}
 		named[i] = new(*r)
-		named[i].ConditionalSettings, named[i].AutoSeeds = conditional, s.HasAutoSeeds()
-		if at, ok := s.RowIndex(&run); ok {
+		named[i].ConditionalSettings, named[i].AutoSeeds = origin.Conditional, s.HasAutoSeeds()
+		if at, ok := origin.Rows.Index(&run); ok {
 			named[i].Row = rows[at].At(at)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 func run(t *testing.T, name, text string) *Result {
 	t.Helper()
-	s, _, err := schedule.ParseExercise(text)
+	s, _, _, err := schedule.ParseExercise(text)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,5 @@
-package spec
+// Package unknownfield has the error for a setting that does not exist.
+package unknownfield
 
 import (
 	"fmt"
@@ -11,16 +12,17 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
 	"interleave/txnproto"
+	"interleave/workloads"
 )
 
-// UnknownField is the error for a setting that does not exist.
-type UnknownField struct{ Name, Nearest string }
+// Error names the unknown setting, and the most similar known one or "".
+type Error struct{ Name, Nearest string }
 
 // Error implements error.
-func (e *UnknownField) Error() string { return e.Message().String() }
+func (e *Error) Error() string { return e.Message().String() }
 
 // Message returns the error for either front end.
-func (e *UnknownField) Message() message.Message {
+func (e *Error) Message() message.Message {
 	var uses []string
 	for _, setting := range []string{"workload-param", "param"} {
 		if name, owners := e.AsParameter(setting); name != "" {
@@ -41,22 +43,29 @@ func (e *UnknownField) Message() message.Message {
 
 // AsParameter returns the name that the setting param or workload-param has for the unknown one, and a phrase for the
 // protocols or workloads that have this parameter. Both are "" if none has.
-func (e *UnknownField) AsParameter(setting string) (name, owners string) {
+func (e *Error) AsParameter(setting string) (name, owners string) {
 	typed := strings.TrimPrefix(e.Name, setting+".")
-	candidates, paramsOf, noun := workloadNames(), workloadParams, "other workload"
+	var candidates []string
+	params, noun := map[string][]param.Param{}, "other workload"
 	if setting == "param" {
-		candidates, noun = protocolNames(), "other protocol"
-		paramsOf = func(protocol string) []param.Param { return txnproto.MustProtocol(protocol).Params }
+		noun = "other protocol"
+		for _, p := range txnproto.AllProtocols() {
+			candidates, params[p.Name] = append(candidates, p.Name), p.Params
+		}
+	} else {
+		for _, w := range workloads.Workloads() {
+			candidates, params[w.Name] = append(candidates, w.Name), w.Params
+		}
 	}
 	if owner, short, _ := strings.Cut(typed, "."); slices.Contains(candidates, owner) && short != "" {
 		candidates, typed = []string{owner}, short
 	}
 	var known []string
 	for _, owner := range candidates {
-		known = append(known, param.Names(paramsOf(owner))...)
+		known = append(known, param.Names(params[owner])...)
 	}
 	name = input.Identifier(typed, known)
-	all := slices.DeleteFunc(candidates, func(owner string) bool { return !hasParam(paramsOf(owner), name) })
+	all := slices.DeleteFunc(candidates, func(owner string) bool { return param.Find(params[owner], name) == nil })
 	switch {
 	case len(all) == 0:
 		return "", ""
