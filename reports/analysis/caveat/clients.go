@@ -48,6 +48,7 @@ func (s Side) clientLimit() List {
 	if worst.Kind == "" {
 		return nil
 	}
+	worst.Critical = !first.Settings().WasGiven("clients") // A number that the user chose is part of the system.
 	if everywhere {
 		worst.Group = ""
 		worst.Value, _ = s.admissionWait("")

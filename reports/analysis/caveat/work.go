@@ -115,7 +115,7 @@ func (s Side) losses() (all List) {
 		x, errors := s.share(class, lost), s.share(class, endedByError).value()
 		if errors > 0 && errors+x.value() > outcome.MaxFailed {
 			first, _ := note.Find(s.Runs[0].NoteDetails, note.ScriptFailures)
-			all = append(all, Caveat{Kind: Errors, Group: class, Value: errors, Evidence: first})
+			all = append(all, Caveat{Kind: Errors, Group: class, Value: errors, Evidence: first, Critical: 2*errors > 1})
 		}
 		switch {
 		case s.share(class, ofCommits).part == 0 && (keepsAborting || x.whole >= fewestRequests):

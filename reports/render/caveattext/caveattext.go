@@ -11,6 +11,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/render/prose"
 )
 
@@ -35,10 +36,8 @@ func Mark(kind caveat.Kind) string { return rowOf(kind).mark }
 
 // Severity returns that of the most serious caveat.
 func Severity(caveats caveat.List) note.Severity {
-	for _, c := range caveats {
-		if c.Critical || rowOf(c.Kind).critical || c.Kind == caveat.MissingClass && c.Group == "" {
-			return note.SeverityCritical
-		}
+	if slices.ContainsFunc(caveats, gate.Critical) {
+		return note.SeverityCritical
 	}
 	return note.SeverityWarning
 }

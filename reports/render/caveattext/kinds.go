@@ -14,14 +14,11 @@ import (
 )
 
 // A row has all that the outputs know about one kind of caveat. Its remedy depends on the runs, so the detector supplies
-// that as the caveat's Advice.
+// that as the caveat's Advice. Package gate decides whether it is critical.
 type row struct {
 	kind caveat.Kind
-	mark string // a few words for a table or a legend, with which the sentence begins
-	// critical says that the kind always invalidates an answer. A side that is unstable or did other work usually leaves
-	// the answer valid, because it cannot win.
-	critical bool
-	text     func(statement) string // the clause that follows the mark
+	mark string                 // a few words for a table or a legend, with which the sentence begins
+	text func(statement) string // the clause that follows the mark
 
 	supersedes []caveat.Kind // the caveats of the same side that are mere consequences
 	restates   []note.Kind   // the notes of single runs that add nothing to it
@@ -31,24 +28,24 @@ type row struct {
 
 // table is in the order in which the caveats are shown.
 var table = []row{
-	{kind: caveat.ClientLimit, mark: "client limit", critical: true, text: clientLimit, overrules: []note.Kind{note.ClientsSaturated}},
-	{kind: caveat.Failed, mark: "failed", critical: true, text: func(c statement) string {
+	{kind: caveat.ClientLimit, mark: "client limit", text: clientLimit, overrules: []note.Kind{note.ClientsSaturated}},
+	{kind: caveat.Failed, mark: "failed", text: func(c statement) string {
 		return "a run of " + c.side + " has the verdict " + c.Detail
 	}},
-	{kind: caveat.ShutOut, mark: "shut out", critical: true, text: shutOut, supersedes: []caveat.Kind{caveat.Unstable, caveat.Unsteady, caveat.TooShort}},
+	{kind: caveat.ShutOut, mark: "shut out", text: shutOut, supersedes: []caveat.Kind{caveat.Unstable, caveat.Unsteady, caveat.TooShort}},
 	{kind: caveat.Unstable, mark: "unstable", text: unstable},
-	{kind: caveat.Collapsed, mark: "collapse", critical: true, text: unrecovered},
-	{kind: caveat.NotRecovered, mark: "no recovery", critical: true, text: unrecovered},
+	{kind: caveat.Collapsed, mark: "collapse", text: unrecovered},
+	{kind: caveat.NotRecovered, mark: "no recovery", text: unrecovered},
 	{kind: caveat.LastingLoss, mark: "lasting loss", text: unrecovered},
-	{kind: caveat.PhaseChange, mark: "other phase", critical: true, text: func(c statement) string {
+	{kind: caveat.PhaseChange, mark: "other phase", text: func(c statement) string {
 		return "the recovery of " + c.side + " is judged against the time before the first fault, so a change of phase may explain the loss"
 	}},
 	{kind: caveat.PhaseBacklog, mark: "backlog", text: phaseBacklog},
-	{kind: caveat.OwnHotSets, mark: "own hot sets", critical: true, text: func(c statement) string {
+	{kind: caveat.OwnHotSets, mark: "own hot sets", text: func(c statement) string {
 		return "each client of " + c.side + " moved its own hot set, so the clients drifted apart and conflicted too rarely; this version moves one hot set for all"
 	}},
 	{
-		kind: caveat.NoFault, mark: "no fault", critical: true, restates: []note.Kind{note.FaultNotStarted, note.FaultWithoutEffect},
+		kind: caveat.NoFault, mark: "no fault", restates: []note.Kind{note.FaultNotStarted, note.FaultWithoutEffect},
 		text: func(c statement) string { return c.leadIn + ", " + c.Evidence.Text },
 	},
 	{kind: caveat.NoPeak, mark: "no peak", text: noPeak},
@@ -56,8 +53,8 @@ var table = []row{
 		kind: caveat.MissingClass, mark: "no commits", text: work,
 		supersedes: []caveat.Kind{caveat.ShutOut, caveat.Unstable, caveat.Unsteady, caveat.TooShort, caveat.HiddenGroup},
 	},
-	{kind: caveat.NeverRan, mark: "class never ran", critical: true, text: neverRan},
-	{kind: caveat.Errors, mark: "failed requests", critical: true, restates: []note.Kind{note.ScriptFailures}, text: func(c statement) string {
+	{kind: caveat.NeverRan, mark: "class never ran", text: neverRan},
+	{kind: caveat.Errors, mark: "failed requests", restates: []note.Kind{note.ScriptFailures}, text: func(c statement) string {
 		return c.leadIn + ", errors ended " + units.Share(c.Value) + " of " + cmp.Or(c.group, "the requests") +
 			", which the abort rate and latencies leave out" + enclosed("; first error: ", c.Evidence.Args.Detail, "")
 	}},
@@ -78,7 +75,7 @@ var table = []row{
 	{kind: caveat.Async, mark: "async", yieldsTo: note.RegionLoss, text: func(c statement) string {
 		return c.side + " can lose commits with a region, unlike " + c.rival
 	}},
-	{kind: caveat.UnequalSettings, mark: "unequal settings", critical: true, text: unequalSettings},
+	{kind: caveat.UnequalSettings, mark: "unequal settings", text: unequalSettings},
 	{kind: caveat.FewerLatches, mark: "fewer latches", text: func(c statement) string {
 		return c.side + " takes no latch for " + prose.JoinAnd(strings.Split(c.Detail, ",")) + ", which may explain its lead over " + c.rival
 	}},

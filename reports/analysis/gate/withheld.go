@@ -1,0 +1,122 @@
+package gate
+
+import (
+	"slices"
+
+	"interleave/internal/base/note"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/outcome"
+)
+
+// Claim is a positive answer that runs are to support: that a side meets a bound, leads its rivals, or has not regressed.
+type Claim struct {
+	Side caveat.Side
+	// Metric is what the answer is about. If it is zero, only the findings that invalidate every answer count.
+	Metric metric.Metric
+	// High is set if the answer is that the value is high, as with a lower bound or a lead in throughput.
+	High bool
+	// Behind has the sides that Side is said to beat, and Level those that share its lead. Both are nil for other answers.
+	Behind, Level []caveat.Side
+}
+
+// Reason says why an answer is withheld. It is zero if the answer stands, and otherwise has one of its fields.
+type Reason struct {
+	Finding string          // the kind of a critical finding: that of a caveat or a note, or Incomplete
+	Bias    outcome.Outcome // the symptoms by which the value looks better than the runs are
+}
+
+// Incomplete is the kind of the finding that runs of a comparison are missing.
+const Incomplete = "incomplete"
+
+// Stands reports whether there is no reason to withhold the answer.
+func (r Reason) Stands() bool { return r == Reason{} }
+
+// EndedTooSoon reports whether longer runs may remove the reason.
+func (r Reason) EndedTooSoon() bool { return r.Bias != 0 && r.Bias&^EndedTooSoon == 0 }
+
+// An extent is the answers that a caveat invalidates. Each includes those before it.
+type extent int
+
+const (
+	noAnswers  extent = iota
+	ownLead           // that the side leads
+	ownRate           // that its throughput or goodput is high
+	ownAnswers        // all answers about the side
+	allAnswers        // also that another side beats it, because it did not run the intended experiment
+)
+
+// extents has the kinds that always invalidate an answer.
+var extents = map[caveat.Kind]extent{
+	caveat.UnequalSettings: ownLead,
+	caveat.PhaseChange:     ownLead,
+	caveat.ShutOut:         ownRate,
+	caveat.Collapsed:       ownRate,
+	caveat.NotRecovered:    ownRate,
+	caveat.Failed:          ownAnswers,
+	caveat.NoFault:         allAnswers,
+	caveat.NeverRan:        allAnswers,
+	caveat.OwnHotSets:      allAnswers,
+}
+
+func extentOf(c caveat.Caveat) extent {
+	switch {
+	case c.Kind == caveat.MissingClass && c.Group == "":
+		return ownAnswers
+	case c.Critical && c.Kind == caveat.ClientLimit:
+		return allAnswers
+	case c.Critical:
+		return max(extents[c.Kind], ownRate)
+	default:
+		return extents[c.Kind]
+	}
+}
+
+// Critical reports whether a caveat invalidates an answer.
+func Critical(c caveat.Caveat) bool { return extentOf(c) != noAnswers }
+
+// Withheld returns the reason why an answer must not be given, if there is one. It depends only on the results, so it is
+// the same after they have been stored and read again.
+func Withheld(c Claim) Reason {
+	for _, r := range c.Side.Runs {
+		if r.MissingRuns() > 0 {
+			return Reason{Finding: Incomplete}
+		}
+		if at := slices.IndexFunc(r.NoteDetails, isCritical); at >= 0 {
+			return Reason{Finding: string(r.NoteDetails[at].Kind)}
+		}
+	}
+	least, own := ownAnswers, caveat.Of(c.Side)
+	isHighRate := c.High && c.Metric.Unit == metric.Rate
+	switch {
+	case c.Behind != nil:
+		least, own = ownLead, append(own, c.Advantages()...)
+	case isHighRate:
+		least = ownRate
+	}
+	for _, x := range own {
+		// An unstable side is not ranked. Its caveat is critical only if no other side is either.
+		if extentOf(x) >= least || isHighRate && x.Kind == caveat.Unstable {
+			return Reason{Finding: string(x.Kind)}
+		}
+	}
+	for _, rival := range c.Behind {
+		for _, x := range caveat.Of(rival) {
+			if extentOf(x) == allAnswers {
+				return Reason{Finding: string(x.Kind)}
+			}
+		}
+	}
+	if c.High || c.Metric.Name == "" {
+		return Reason{}
+	}
+	return Reason{Bias: Flatters(c.Metric, c.Side.Runs...)}
+}
+
+// Advantages returns what a leader has that the sides behind it lack, and that may explain its lead.
+func (c Claim) Advantages() caveat.List {
+	all := slices.Concat([]caveat.Side{c.Side}, c.Level, c.Behind)
+	return slices.Concat(caveat.OfLead(c.Side, c.Behind, all), caveat.OfPolicies(c.Side, c.Behind), caveat.OfLatches(c.Side, c.Behind))
+}
+
+func isCritical(n note.Note) bool { return note.SeverityOf(n) == note.SeverityCritical }
