@@ -96,14 +96,16 @@ func newSheet(a *assignment.Assignment, grades []*Grade) *Sheet {
 	return s
 }
 
+func hasPlace(v *rank.Variant) bool { return v.Valid() && v.Stands() }
+
 // assignPlaces sorts the grades from the best. Each shares the place of the one before, unless it is beaten by one with that place.
 func assignPlaces(leaders []*Grade) {
 	slices.SortStableFunc(leaders, func(a, b *Grade) int {
 		v, o := a.Entry.variant, b.Entry.variant
 		switch {
-		case v.Valid() == o.Valid():
+		case hasPlace(v) == hasPlace(o):
 			return int(v.By.Sign()) * cmp.Compare(o.Value.Mean, v.Value.Mean)
-		case v.Valid():
+		case hasPlace(v):
 			return -1
 		default:
 			return 1
@@ -111,7 +113,7 @@ func assignPlaces(leaders []*Grade) {
 	})
 	first := 0 // of the current place
 	for i, g := range leaders {
-		if !g.Entry.variant.Valid() {
+		if !hasPlace(g.Entry.variant) {
 			return
 		}
 		if slices.ContainsFunc(leaders[first:i], func(ahead *Grade) bool { return ahead.Entry.variant.Beats(g.Entry.variant) }) {

@@ -104,7 +104,7 @@ func (c *comparison) untestable() bool {
 	unsteady := func(v *rank.Variant) bool { return v.Ranked() && v.Unsteady() }
 	needsSeeds := len(c.scores) == 1 && !unsteady(c.a) && !unsteady(c.b)
 	outcome := c.test().Outcome
-	return outcome == rank.Unlike || outcome == rank.Untested && !needsSeeds
+	return outcome == rank.Unlike || outcome == rank.Withheld || outcome == rank.Untested && !needsSeeds
 }
 
 // pValue returns the one-sided p-value that corresponds to the confidence interval of a's lead. If the lead has none, as

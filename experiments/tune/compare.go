@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
@@ -19,7 +20,9 @@ import (
 // the same runs.
 
 // reasons has the outcomes that rule out a winner for another reason than noise.
-var reasons = map[rank.Outcome]tunereport.Reason{rank.Tie: tunereport.Tie, rank.Unlike: tunereport.OtherWork, rank.Untested: tunereport.Untested}
+var reasons = map[rank.Outcome]tunereport.Reason{
+	rank.Tie: tunereport.Tie, rank.Unlike: tunereport.OtherWork, rank.Untested: tunereport.Untested, rank.Withheld: tunereport.Withheld,
+}
 
 // variant returns a metric of a point on all fresh seeds.
 func (s *tuning) variant(p racing.Point, m metric.Metric) *rank.Variant {
@@ -54,7 +57,7 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 		b.Status = tunereport.Unstable
 	case clearlyMisses(&b.Tuned):
 		b.Status = tunereport.Infeasible
-	case !o.Winner.Feasible():
+	case !o.Winner.Feasible(), slices.ContainsFunc(b.Tuned.Checks, func(k tunereport.Check) bool { return !k.Met }):
 		b.Status = tunereport.Inconclusive
 	case !changed:
 		b.Status = tunereport.Unchanged
@@ -129,6 +132,11 @@ func clearlyMisses(c *tunereport.Configuration) bool {
 	return slices.ContainsFunc(c.Checks, func(k tunereport.Check) bool { return !k.Met && k.Significant })
 }
 
+// withholds reports whether the gate keeps a point from meeting constraint i on the fresh seeds.
+func (s *tuning) withholds(g *goal, p racing.Point, i int) bool {
+	return i < g.given && !gate.Against(g.bounds[i], s.freshRuns(p, s.outcome.Seeds)...).Stands()
+}
+
 // significant reports whether a point meets or misses constraint i by more than noise.
 func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
 	k, reference, check := g.constraints[i], s.outcome.References[i], point.Checks[i]
@@ -175,7 +183,8 @@ func (s *tuning) effect(g *goal, e racing.Effect, alpha float64) tunereport.Effe
 		effect.Corrected[m.String()] = stats.Interval(with.Minus(without, alpha))
 		if m == g.metrics[0] {
 			// As in a ranking, other work matters only if it may explain the better value.
-			effect.OtherWork = with.Versus(without, alpha).Outcome == rank.Unlike
+			outcome := with.Versus(without, alpha).Outcome
+			effect.OtherWork = outcome == rank.Unlike || outcome == rank.Withheld || !with.Stands()
 		}
 	}
 	return effect
@@ -204,7 +213,7 @@ func (p *Plan) addLead(r *tunereport.Report, scenario string) {
 		return
 	}
 	pair := best[0].Versus(&best[1], rank.Alpha/float64(pairs))
-	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Unranked {
+	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Withheld || !best[0].Stands() || pair.Outcome == rank.Unranked {
 		return
 	}
 	difference := stats.Interval(pair.Difference)

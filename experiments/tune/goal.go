@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/reports"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/runset"
@@ -26,8 +27,9 @@ const leastThroughput = 0.5
 type goal struct {
 	metrics     []metric.Metric // the objective, those of the constraints, any missed share, throughput and p99 latency
 	constraints []racing.Constraint
-	texts       []string // by constraint
-	given       int      // the first so many constraints are the user's, the rest safeguards
+	texts       []string            // by constraint
+	bounds      []metric.Comparison // by constraint of the user
+	given       int                 // the first so many constraints are the user's, the rest safeguards
 }
 
 func newGoal(o *Options, runs ...spec.Run) (*goal, error) {
@@ -110,9 +112,11 @@ func (g *goal) require(c metric.Comparison) {
 	}
 	if k.Sign = -1; c.Op[0] != '>' {
 		g.add(text, k)
+		g.bounds = append(g.bounds, c)
 	}
 	if k.Sign = 1; c.Op[0] == '>' || c.Op == "=" && c.Bound > 0 {
 		g.add(text, k)
+		g.bounds = append(g.bounds, c)
 	}
 }
 
@@ -125,15 +129,15 @@ func (g *goal) references() (n int) {
 	return n
 }
 
-// hidden returns the symptoms by which r misses the upper bounds of the constraints, whatever its values. A run that is
-// too short is lengthened instead.
-func (g *goal) hidden(r *reports.Result) (by outcome.Outcome) {
-	for _, c := range g.constraints[:g.given] {
-		if c.Sign < 0 {
-			by |= r.Hides(g.metrics[c.Metric]) &^ outcome.TooShort
+// withheld returns the reason why r meets some constraint of the user with no value. It prefers one that longer runs
+// would not remove.
+func (g *goal) withheld(r *reports.Result) (why gate.Reason) {
+	for _, bound := range g.bounds {
+		if next := gate.Against(bound, r); !next.Stands() && (why.Stands() || why.NeedsLongerRuns()) {
+			why = next
 		}
 	}
-	return by
+	return why
 }
 
 // These are the reasons for rejecting a run whose backlog grows.
@@ -143,8 +147,8 @@ func backlogGrows(reason string) bool { return reason == unstable || reason == t
 
 // sample judges one run. If transient is set, the run need not be in steady state.
 func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
-	state := steady.Of(r)
-	s := racing.Sample{Short: needsLongerRuns(state)}
+	state, why := steady.Of(r), g.withheld(r)
+	s := racing.Sample{Short: needsLongerRuns(state) || why.NeedsLongerRuns()}
 	for _, m := range g.metrics {
 		v, defined := m.Of(r)
 		if !defined {
@@ -160,15 +164,19 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Rejected = unstable
 	case r.Committed == 0:
 		s.Rejected = "no commits"
-	case g.hidden(r) != 0:
-		s.Rejected = strings.ReplaceAll(g.hidden(r).Kind(), "-", " ")
+	case why.LastingBias():
+		s.Rejected = strings.ReplaceAll(why.Bias.Kind(), "-", " ")
+	case !why.Stands() && !why.NeedsLongerRuns():
+		s.Rejected = strings.ReplaceAll(why.Finding, "-", " ")
 	case state.Has(outcome.MostlyLate) && !r.Faulted():
 		s.Suspect, s.Short = "overloaded", false
-	case transient:
+	case transient && why.Stands():
 	case state.Has(outcome.TooShort):
 		s.Suspect = tooShort
 	case state.Has(outcome.Trend):
 		s.Suspect = "not in steady state"
+	case !why.Stands():
+		s.Suspect = tooShort
 	}
 	return s
 }

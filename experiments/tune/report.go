@@ -107,6 +107,9 @@ func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configura
 			Constraint: g.texts[i], Value: m.Means[k.Metric], Bound: check.Bound,
 			Met: check.Holds, Significant: s.significant(g, m, i),
 		}
+		if out.Met && s.withholds(g, m.Point, i) {
+			out.Met, out.Significant = false, false
+		}
 		if k.Metric < len(g.metrics) {
 			out.Metric = g.metrics[k.Metric].String()
 		}

@@ -112,7 +112,7 @@ func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
 	return outcome.FallsBehind &^ endedTooSoon
 }
 
-// Hides returns the symptom that makes a metric look better than the run is, or 0. The run then meets no upper bound on it.
+// Hides returns the symptom that makes a metric look better than the run is, or 0. It is only a part of gate.Bias, and decides no answer.
 // Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up.
 func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	k := r.MeasuredClass(m.Class)

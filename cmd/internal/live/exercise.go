@@ -12,6 +12,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/semver"
 	"interleave/reports"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
@@ -27,10 +28,13 @@ type Task struct {
 	Fixed []Setting // must stay; several values stand in lines, none is the default
 	Free  []string  // only these settings may change; none: all that are not fixed
 	Text  string    // the author's instructions, as plain text
-	// Isolation is the name of the weakest isolation level that can solve the exercise. It is "" in the links of
-	// earlier releases, which any level solves.
+	// Isolation is the name of the weakest isolation level that can solve the exercise. A link without one
+	// means serializable. It is "" only for a link of an earlier version, which any level solves.
 	Isolation string
 }
+
+// lastWithoutIsolation is the last release in which an exercise required no isolation by default.
+const lastWithoutIsolation = "0.11.0"
 
 // requiredLevel returns NoLevel if the task requires none. Strict serializability cannot be required, because most runs
 // are not checked for it.
@@ -97,6 +101,9 @@ func (l *Link) ask(fixed []string) error {
 	s, err := l.Spec()
 	if err != nil {
 		return err
+	}
+	if l.Isolation == "" && semver.Compare(s.Get("version"), lastWithoutIsolation) > 0 {
+		l.Isolation = history.Serializable.String()
 	}
 	if len(l.Free) > 0 && len(fixed) == 0 {
 		for _, f := range spec.Fields() {
@@ -204,8 +211,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	}
 	reachedSerializably := false
 	for _, r := range results {
-		state := steady.Of(r)
-		reached := gate.Meets(goal, r) && state.Failure == nil && !state.BacklogGrows()
+		reached := gate.Meets(goal, r) && !steady.Of(r).BacklogGrows()
 		isolation := judgeIsolation(r.Isolation, required)
 		e.Reached, e.Isolation = append(e.Reached, reached), append(e.Isolation, isolation)
 		e.Solved = e.Solved || reached && isolation.Allowed

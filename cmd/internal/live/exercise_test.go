@@ -67,6 +67,19 @@ func TestVerdictDependsOnIsolation(t *testing.T) {
 	}
 }
 
+func TestExerciseRequiresSerializabilityByDefault(t *testing.T) {
+	exercise := strings.TrimSuffix(releasedExercise, "&version=0.5.0") + "&protocol=none"
+	explicit := run(t, exercise+"&isolation=serializable").exercise.Code
+	for version, solved := range map[string]bool{ // order: independent cases
+		"": false, "&version=0.12.0": false, "&version=99.0.0": false, "&version=0.11.0": true, "&defaults=0.11.0&version=0.12.0": true,
+	} {
+		// Claiming an earlier version changes the code.
+		if e := run(t, exercise+version).exercise; e.Solved != solved || (e.Code == explicit) == solved {
+			t.Errorf("%q: got %+v", version, e)
+		}
+	}
+}
+
 func TestCodeCoversTextAndLevel(t *testing.T) {
 	code := func(address string) string {
 		t.Helper()

@@ -257,7 +257,7 @@ func TestWatchExercise(t *testing.T) {
 	p.Wait(shows(".grade", "is fixed at 0.9, but was changed to 0.5"))
 
 	// The links of earlier releases require no isolation.
-	visit(p, "protocol=none&"+briefRuns+"&goal=throughput>=650&free=protocol")
+	visit(p, "protocol=none&"+briefRuns+"&goal=throughput>=650&free=protocol&version=0.11.0")
 	p.Wait(shows(".grade.qualified", "Solved, but isolation was given up") + " && !document.querySelector('.watch .good')")
 	audit(t, p)
 }

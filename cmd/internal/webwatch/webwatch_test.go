@@ -205,7 +205,7 @@ func TestGradeNamesWeakIsolation(t *testing.T) {
 		tone    Tone
 		verdict string
 	}{
-		{"", toneQualified, "Solved, but isolation was given up."},
+		{"&version=0.11.0", toneQualified, "Solved, but isolation was given up."},
 		{"none", toneQualified, "Solved with weaker isolation, which the exercise allows."},
 		{levelChoices()[0].Value, toneBad, "Not solved: the exercise requires serializability."},
 	} {

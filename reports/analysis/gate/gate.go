@@ -1,9 +1,8 @@
-// Package gate has the one rule for values that look better than their runs are: such a value never meets a bound, wins
-// or serves as a baseline in the direction of its bias.
+// Package gate decides whether runs support a positive answer: a met bound, a lead, a confirmed load, a gain or a solved
+// exercise. Every command asks [Withheld] before it gives one, directly or through [Against] or [Judge].
 //
-// [Bias] says whether a run's evidence shows a value to be too low. [Judge] then finds an upper bound missed if the same
-// evidence refutes it, and otherwise inconclusive. Rankings and comparisons ask [Flatters]. A search lengthens its own runs
-// and confirms them on fresh seeds, so it needs only result.Result.Hides.
+// An answer is withheld if a critical finding invalidates it, or if [Bias] shows that its value looks better than the runs
+// are. [Judge] then finds a bound missed if the same evidence refutes it, and otherwise inconclusive.
 package gate
 
 import (
@@ -31,29 +30,25 @@ const (
 )
 
 // EndedTooSoon has the biases that a longer run may remove.
-const EndedTooSoon = outcome.NoRecovery | outcome.TooShort | outcome.Trend | outcome.ShortWindow
+const EndedTooSoon = outcome.NoRecovery | tooFewRequests
+
+const tooFewRequests = outcome.TooShort | outcome.Trend | outcome.ShortWindow
 
 // Judge tests one run against a bound. An undefined value misses it. If the value alone would meet the bound, Judge also
-// returns the bias that keeps it from doing so.
-func Judge(c metric.Comparison, r *result.Result) (Verdict, outcome.Outcome) {
+// returns the reason that keeps it from doing so.
+func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
-		return Missed, 0
+		return Missed, Reason{}
 	}
-	if isLowerBound := c.Op[0] == '>'; isLowerBound {
-		return Met, 0
-	}
-	bias := Bias(c.Metric, r)
-	allowsShutOutClients := bias == outcome.ShutOut && c.Metric.Unit == metric.Share && c.Holds(r.ShutOutShare(c.Metric.Class))
-	mayHoldInLongerRun := !growsWithoutBound(c.Metric) || bias.Has(EndedTooSoon) && !unfinishedRefute(c, r)
-	switch {
-	case failedRefute(c, r):
-		return Missed, outcome.FailedRequests
-	case bias == 0, allowsShutOutClients:
-		return Met, 0
-	case mayHoldInLongerRun:
-		return Inconclusive, bias
+	switch why := Against(c, r); {
+	case c.Op[0] != '>' && failedRefute(c, r):
+		return Missed, Reason{Bias: outcome.FailedRequests}
+	case why.Stands():
+		return Met, why
+	case why.Bias == 0, !growsWithoutBound(c.Metric), why.Bias.Has(EndedTooSoon) && !unfinishedRefute(c, r):
+		return Inconclusive, why
 	default:
-		return Missed, bias
+		return Missed, why
 	}
 }
 
@@ -97,7 +92,7 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	if _, isPercentile := metric.ParsePercentile(m.Name); !isPercentile {
 		tail = 0 // One request can raise a mean or a maximum without bound, and its client adds no further victims.
 	}
-	unsettled := (o & (outcome.GrowingBacklog | EndedTooSoon&^outcome.NoRecovery)).Cause()
+	unsettled := (o & (outcome.GrowingBacklog | tooFewRequests)).Cause()
 	switch open := r.Settings().Rate > 0; {
 	case omitsClients && o.Has(outcome.ShutOut):
 		return outcome.ShutOut

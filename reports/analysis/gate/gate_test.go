@@ -89,7 +89,7 @@ func TestJudge(t *testing.T) {
 				t.Fatal(err)
 			}
 			if got, bias := Judge(bounds[0], c.run); got != want {
-				t.Errorf("%s: %s has the verdict %d (%s), want %d", name, text, got, bias.Kind(), want)
+				t.Errorf("%s: %s has the verdict %d (%s), want %d", name, text, got, bias.Bias.Kind(), want)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/result"
 )
 
 // Claim is a positive answer that runs are to support: that a side meets a bound, leads its rivals, or has not regressed.
@@ -20,7 +21,7 @@ type Claim struct {
 	Behind, Level []caveat.Side
 }
 
-// Reason says why an answer is withheld. It is zero if the answer stands, and otherwise has one of its fields.
+// Reason says why an answer is withheld. It is zero if the answer stands.
 type Reason struct {
 	Finding string          // the kind of a critical finding: that of a caveat or a note, or Incomplete
 	Bias    outcome.Outcome // the symptoms by which the value looks better than the runs are
@@ -32,8 +33,13 @@ const Incomplete = "incomplete"
 // Stands reports whether there is no reason to withhold the answer.
 func (r Reason) Stands() bool { return r == Reason{} }
 
-// EndedTooSoon reports whether longer runs may remove the reason.
-func (r Reason) EndedTooSoon() bool { return r.Bias != 0 && r.Bias&^EndedTooSoon == 0 }
+// LastingBias reports whether the value has a bias that more requests would not remove.
+func (r Reason) LastingBias() bool { return r.Bias&^tooFewRequests != 0 }
+
+// NeedsLongerRuns reports whether the answer is withheld only because the runs had too few requests.
+func (r Reason) NeedsLongerRuns() bool {
+	return !r.Stands() && !r.LastingBias() && (r.Finding == "" || r.Finding == string(caveat.NeverRan))
+}
 
 // An extent is the answers that a caveat invalidates. Each includes those before it.
 type extent int
@@ -63,8 +69,8 @@ func extentOf(c caveat.Caveat) extent {
 	switch {
 	case c.Kind == caveat.MissingClass && c.Group == "":
 		return ownAnswers
-	case c.Critical && c.Kind == caveat.ClientLimit:
-		return allAnswers
+	case c.Critical && c.Kind == caveat.ClientLimit: // It only makes values worse, so a bound that they meet is valid.
+		return ownLead
 	case c.Critical:
 		return max(extents[c.Kind], ownRate)
 	default:
@@ -78,12 +84,33 @@ func Critical(c caveat.Caveat) bool { return extentOf(c) != noAnswers }
 // Withheld returns the reason why an answer must not be given, if there is one. It depends only on the results, so it is
 // the same after they have been stored and read again.
 func Withheld(c Claim) Reason {
+	why := Reason{Finding: c.finding()}
+	if !c.High && c.Metric.Name != "" {
+		why.Bias = Flatters(c.Metric, c.Side.Runs...)
+	}
+	return why
+}
+
+// Against returns the reason why runs that differ only in their seeds do not meet a bound, whatever their values are.
+func Against(bound metric.Comparison, runs ...*result.Result) Reason {
+	m := bound.Metric
+	why := Withheld(Claim{Side: caveat.Side{Runs: runs}, Metric: m, High: bound.Op[0] == '>'})
+	// A bound on a share may allow for all the requests that the clients which are shut out would have sent.
+	exceeded := func(r *result.Result) bool { return !bound.Holds(r.ShutOutShare(m.Class)) }
+	if why.Bias == outcome.ShutOut && m.Unit == metric.Share && !bound.Relative && !slices.ContainsFunc(runs, exceeded) {
+		why.Bias = 0
+	}
+	return why
+}
+
+// finding returns the kind of the first finding that invalidates the claim, or "".
+func (c Claim) finding() string {
 	for _, r := range c.Side.Runs {
 		if r.MissingRuns() > 0 {
-			return Reason{Finding: Incomplete}
+			return Incomplete
 		}
 		if at := slices.IndexFunc(r.NoteDetails, isCritical); at >= 0 {
-			return Reason{Finding: string(r.NoteDetails[at].Kind)}
+			return string(r.NoteDetails[at].Kind)
 		}
 	}
 	least, own := ownAnswers, caveat.Of(c.Side)
@@ -95,22 +122,19 @@ func Withheld(c Claim) Reason {
 		least = ownRate
 	}
 	for _, x := range own {
-		// An unstable side is not ranked. Its caveat is critical only if no other side is either.
+		// The caveat of an unstable side is critical only if no side is ranked.
 		if extentOf(x) >= least || isHighRate && x.Kind == caveat.Unstable {
-			return Reason{Finding: string(x.Kind)}
+			return string(x.Kind)
 		}
 	}
 	for _, rival := range c.Behind {
 		for _, x := range caveat.Of(rival) {
-			if extentOf(x) == allAnswers {
-				return Reason{Finding: string(x.Kind)}
+			if extentOf(x) == allAnswers || x.Kind == caveat.ClientLimit && x.Critical {
+				return string(x.Kind)
 			}
 		}
 	}
-	if c.High || c.Metric.Name == "" {
-		return Reason{}
-	}
-	return Reason{Bias: Flatters(c.Metric, c.Side.Runs...)}
+	return ""
 }
 
 // Advantages returns what a leader has that the sides behind it lack, and that may explain its lead.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -218,12 +217,10 @@ func (c Comparison) Holds(value float64) bool {
 // String returns the comparison as written, with normalized spacing.
 func (c Comparison) String() string { return c.Name + " " + string(c.Op) + " " + c.Value }
 
-// MetBy reports whether every comparison holds in a run. A comparison fails if its metric is undefined.
-func (all Conjunction) MetBy(r Run) bool {
-	return !slices.ContainsFunc(all, func(c Comparison) bool {
-		v, defined := c.Metric.Of(r)
-		return !defined || !c.Holds(v) || FailsByOverload(c, r)
-	})
+// Negated returns the bound that a value meets unless it satisfies c. An equation gives an upper bound.
+func (c Comparison) Negated() Comparison {
+	c.Op = map[Operator]Operator{"<": ">=", "<=": ">", ">": "<=", ">=": "<", "=": "<"}[c.Op]
+	return c
 }
 
 // Metrics returns the metric of each comparison.

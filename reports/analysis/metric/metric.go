@@ -28,7 +28,6 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/reports/analysis/outcome"
 )
 
 // All is the class of all requests of a run.
@@ -115,8 +114,6 @@ func (m Metric) PerCommit() Metric {
 type Run interface {
 	// Measure returns the metric with the given name in CSV, for a class or for All.
 	Measure(class, name string) (value float64, defined bool)
-	// Hides returns the symptom by which the run meets no upper bound on a metric, or 0.
-	Hides(Metric) outcome.Outcome
 }
 
 // CheckClass returns an error unless the metric's class is All or one of classes. In a run with home regions,

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"interleave/reports/analysis/metric"
-	"interleave/reports/analysis/outcome"
 	"interleave/reports/result"
 )
 
@@ -81,26 +80,23 @@ func TestErrors(t *testing.T) {
 
 type values map[string]float64
 
-func (v values) Hides(m metric.Metric) outcome.Outcome {
-	if m.CountsStarved() && v["all.late"] > 0.5 {
-		return outcome.MostlyLate
-	}
-	return 0
-}
-
 func (v values) Measure(class, name string) (float64, bool) {
 	x, ok := v[class+"."+name]
 	return x, ok
 }
 
-func TestMetBy(t *testing.T) {
+func TestBounds(t *testing.T) {
 	run := values{"all.throughput": 100, "long.starved": 0.1}
 	for text, want := range map[string]bool{ // order: independent cases
-		"throughput>=100,long.starved<=10%": true, "throughput = 100 && throughput < 101": true,
-		"throughput > 100": false, "throughput > 1 AND long.starved < 10%": false, "short.starved < 1": false,
+		"throughput>=100": true, "long.starved<=10%": true, "throughput = 100": true, "throughput < 101": true,
+		"throughput > 100": false, "long.starved < 10%": false,
 	} {
-		if all, err := metric.Threshold.Parse(known, text); err != nil || all.MetBy(run) != want {
-			t.Errorf("%s: want %v (%v)", text, want, err)
+		all, err := metric.Threshold.Parse(known, text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if value, _ := all[0].Metric.Of(run); all[0].Holds(value) != want || all[0].Negated().Holds(value) == want {
+			t.Errorf("%s: want %v, and the opposite of its negation", text, want)
 		}
 	}
 	all, _ := metric.Constraint.Parse(known, "throughput >= 50%, throughput_lost <= 150% of best")

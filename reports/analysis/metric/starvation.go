@@ -1,9 +1,6 @@
 package metric
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // StarvationFactor gives the default of starvation-after: a request is late if its response time exceeds this
 // multiple of its class's uncontended latency.
@@ -34,16 +31,6 @@ const (
 func (m Metric) CountsStarved() bool {
 	name := strings.TrimSuffix(m.Name, PerCommitSuffix)
 	return name == Starved || name == StarvedWorst || name == StarvedCount
-}
-
-// HiddenByOverload reports whether any of the runs meets no upper bound on m; see Run.Hides.
-func HiddenByOverload[R Run](m Metric, runs ...R) bool {
-	return slices.ContainsFunc(runs, func(r R) bool { return r.Hides(m) != 0 })
-}
-
-// FailsByOverload reports whether c is an upper bound that the runs miss whatever their value; see HiddenByOverload.
-func FailsByOverload[R Run](c Comparison, runs ...R) bool {
-	return c.Op[0] != '>' && HiddenByOverload(c.Metric, runs...)
 }
 
 // ThresholdsPerRun is the minimum length of a run with its warm-up, in multiples of the starvation threshold. In a shorter

@@ -21,7 +21,7 @@ func (s Standing) Caveats(family int) caveat.List {
 	switch s.Outcome {
 	case Tie, Undecided:
 		examined = s.Others
-	case Untested:
+	case Untested, Withheld:
 		examined = s.Others[:1]
 	case Decided, Uncontested, Unranked, Unlike:
 	}
@@ -33,10 +33,8 @@ func (s Standing) Caveats(family int) caveat.List {
 	for i := range examined {
 		all = append(all, examined[i].LongerWaits(s.Contenders()...)...)
 	}
-	for i := range s.Leaders {
-		all = append(all, caveat.OfLead(s.Leaders[i].side(), sidesOf(s.Others), sidesOf(s.Contenders()))...)
-		all = append(all, caveat.OfPolicies(s.Leaders[i].side(), sidesOf(s.Others))...)
-		all = append(all, caveat.OfLatches(s.Leaders[i].side(), sidesOf(s.Others))...)
+	for _, c := range s.claims {
+		all = append(all, c.Advantages()...)
 	}
 	for i, c := range all {
 		if c.Kind == caveat.Unstable && s.Outcome == Unranked && family == 1 { // no valid value is left
@@ -78,6 +76,14 @@ func caveatsAmong(variants []Variant) (all caveat.List) {
 
 // FlatteredBy returns the symptoms that make v's value look better than its runs are.
 func (v *Variant) FlatteredBy() outcome.Outcome { return gate.Flatters(v.By.Metric(), v.Runs...) }
+
+// claim returns the claim that v has a good value, and beats some others.
+func (v *Variant) claim(behind ...Variant) gate.Claim {
+	return gate.Claim{Side: v.side(), Metric: v.By.Metric(), High: v.By.Sign() > 0, Behind: sidesOf(behind)}
+}
+
+// Stands reports whether the gate lets v's value count as good, and as better than those of some others.
+func (v *Variant) Stands(behind ...Variant) bool { return gate.Withheld(v.claim(behind...)).Stands() }
 
 func (v *Variant) side() caveat.Side { return caveat.Side{Name: v.PlainName, Runs: v.Runs} }
 
@@ -168,7 +174,7 @@ func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) cave
 	x, y := own.requests(), other.requests()
 	rare := min(x, y) < fewestRequests || !own.ofGroup(metric.All).Differs(other.ofGroup(metric.All))
 	significant := p*x >= fewestVictims && y > 0 && stats.StudentAbove((p-q)/stats.DifferenceError(p, x, q, y), int(x+y)-2) < alpha
-	if !rare || !significant || o.Beats(v) || v.Unlike(o) || runset.MixedRules(slices.Concat(v.Runs, o.Runs)) {
+	if !rare || !significant || o.beats(v, Alpha) || v.Unlike(o) || runset.MixedRules(slices.Concat(v.Runs, o.Runs)) {
 		return nil
 	}
 	return caveat.List{own.behind(other, caveat.HiddenGroup, ByStarved.Metric())}
@@ -213,7 +219,7 @@ func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
 			for _, o := range rivals {
 				for _, by := range costs {
 					own, other := NewVariant(v.PlainName, by.OfClass(group), v.Runs), NewVariant(o.PlainName, by.OfClass(group), o.Runs)
-					if other.beatsInGroup(own, 1, each) && other.FlatteredBy() == 0 {
+					if other.beatsInGroup(own, 1, each) && other.Stands() {
 						all = append(all, own.behind(other, caveat.TradeOff, by.Metric()))
 						break
 					}

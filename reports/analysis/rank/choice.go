@@ -92,7 +92,7 @@ func (c *Choice) OptimumOf(v *Variant) *Optimum {
 func (c *Choice) Summarizes() bool {
 	isPolicy := func(v dimension.Value) bool { return v.Within == dimension.ProtocolParam && !v.Numeric() }
 	misleads := func(o Optimum) bool {
-		return o.Outcome == Unlike || len(c.Chosen) == 1 && slices.ContainsFunc(o.Top.Point, isPolicy)
+		return o.Outcome == Unlike || o.Outcome == Withheld || len(c.Chosen) == 1 && slices.ContainsFunc(o.Top.Point, isPolicy)
 	}
 	bracketed := func(conf Configuration) bool { return !conf.missesPeak }
 	return c.OfValues || !slices.ContainsFunc(c.optima, misleads) && slices.ContainsFunc(c.Configurations, bracketed)

@@ -89,6 +89,9 @@ func crossoversOf(x, y string, line []*Configuration, axis int) (all []Crossover
 		} else if !conf.beats(winner, loser) {
 			continue
 		}
+		if !winner.Stands(*loser) {
+			continue
+		}
 		if leader == loser.Name {
 			c := newCrossover(winner.Name, loser.Name, axis, from, conf)
 			c.before, c.after = current, &streak{tests: len(line)}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/reports/analysis/caveat"
-	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -50,7 +49,7 @@ func TestOtherWorkUnderDeadlines(t *testing.T) {
 func TestAbandonedRequestsHideTheTail(t *testing.T) {
 	r := fake.WithDeadline("a", time.Second, 9950, 9500)
 	for name, want := range map[string]bool{"p99": true, "p90": false, "short.p99": false, "short.p99.9": true} {
-		if got := metric.HiddenByOverload(result.KnownMetrics().MustParse(name), r); got != want {
+		if got := r.Hides(result.KnownMetrics().MustParse(name)) != 0; got != want {
 			t.Errorf("%s is hidden: %v", name, got)
 		}
 	}

@@ -30,7 +30,7 @@ func (c *Comparison) setFamily(f *family) {
 	}
 }
 
-// beats is Variant.Beats for two variants of the configuration. In a family, the lead must also survive the correction.
+// beats is Variant.beats for two variants of the configuration. In a family, the lead must also survive the correction.
 func (conf *Configuration) beats(v, o *Variant) bool { return conf.beatsAsOneOf(1, v, o) }
 
 // separates reports whether the first of some rivals is ahead of any other, after a correction over all their pairs. A
@@ -43,7 +43,7 @@ func (conf *Configuration) separates(rivals []Variant) bool {
 // beatsAsOneOf is beats for one of several pairs that share the configuration's error rate in its family.
 func (conf *Configuration) beatsAsOneOf(pairs int, v, o *Variant) bool {
 	f := conf.family
-	if !v.Beats(o) {
+	if !v.beats(o, Alpha) {
 		return false
 	}
 	if f == nil || !o.Ranked() {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/result"
 )
 
@@ -35,8 +36,13 @@ func (v *Variant) Versus(o *Variant, alpha float64) Pair {
 	case first.Ranked() && second.competes():
 		p.Outcome, _ = outcomeOf(both, func(x, y *Variant) bool { return x.beats(y, alpha) })
 	}
-	if p.Outcome != Decided {
-		p.Caveats = slices.Concat(caveatsAmong(both), hiddenGroups(both, both, alpha))
+	var claims []gate.Claim
+	if p.Outcome == Decided {
+		claims = claimsOf(both[:1], both[1:])
+		p.Caveats = slices.DeleteFunc(claims[0].Advantages(), func(c caveat.Caveat) bool { return !gate.Critical(c) })
+	}
+	if p.Outcome, _ = gated(p.Outcome, first, claims); p.Outcome != Decided {
+		p.Caveats = slices.Concat(p.Caveats, caveatsAmong(both), hiddenGroups(both, both, alpha))
 		return p
 	}
 	p.Winner = first

@@ -70,7 +70,7 @@ func (v *Variant) tiesWithinZone(o *Variant) bool {
 // Open returns the contenders on which more seeds would help to find the winner, best first, or nil. These are the best one,
 // and those that it neither beats nor surely ties with. A value without a confidence interval needs longer runs instead.
 func (s Standing) Open() []Variant {
-	if s.Outcome == Uncontested || s.Outcome == Unranked || s.Outcome == Unlike || s.Best() != "" {
+	if s.Outcome == Uncontested || s.Outcome == Unranked || s.Outcome == Unlike || s.Outcome == Withheld || s.Best() != "" {
 		return nil
 	}
 	all := s.Contenders()

@@ -3,6 +3,8 @@ package rank
 import (
 	"math"
 	"slices"
+
+	"interleave/reports/analysis/gate"
 )
 
 // Outcome says whether any variant of a configuration leads the others.
@@ -17,6 +19,7 @@ const (
 	Undecided                  // the values differ, but no variant or group has a significant lead
 	Decided                    // one variant leads, or several share the lead
 	Unlike                     // the variant with the best value did other work than a rival, so that none leads
+	Withheld                   // a critical finding invalidates the lead or the tie that the values show
 )
 
 // Standing is the outcome of the tests in one configuration. The marks of every table and the sentences of every
@@ -28,6 +31,10 @@ type Standing struct {
 	// outcome is Decided.
 	Leaders []Variant
 	Others  []Variant // the remaining contenders, best first
+	// Finding is the kind of the critical finding, if the outcome is Withheld.
+	Finding string
+
+	claims []gate.Claim // of the variants whose values lead, even if that lead is withheld
 }
 
 // Standing tests the contender with the best value against each of the others.
@@ -43,11 +50,12 @@ func (conf *Configuration) Standing() Standing {
 	case len(rivals) > 1:
 		var leaders int
 		s.Outcome, leaders = outcomeOf(rivals, conf.beats)
-		if leaders > 0 && rivals[0].FlatteredBy() != 0 {
-			s.Outcome, leaders = Untested, 0
-		}
 		if leaders > 1 && !conf.separates(rivals) {
 			s.Outcome, leaders = Undecided, 0
+		}
+		s.claims = claimsOf(all[:leaders], all[leaders:])
+		if s.Outcome, s.Finding = gated(s.Outcome, &all[0], s.claims); s.Outcome != Decided {
+			leaders = 0
 		}
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
 	}
@@ -77,6 +85,32 @@ func outcomeOf(rivals []Variant, beats func(v, o *Variant) bool) (outcome Outcom
 	default:
 		return Decided, n
 	}
+}
+
+// claimsOf returns the claim of each leader.
+func claimsOf(leaders, behind []Variant) (all []gate.Claim) {
+	for i := range leaders {
+		c := leaders[i].claim(behind...)
+		c.Level = slices.Delete(sidesOf(leaders), i, i+1)
+		all = append(all, c)
+	}
+	return all
+}
+
+// gated returns what remains of an outcome after the gate has judged the claims of its leaders. top has the best value.
+func gated(o Outcome, top *Variant, claims []gate.Claim) (_ Outcome, finding string) {
+	if o == Tie || o == Undecided {
+		claims = []gate.Claim{{Side: top.side()}}
+	}
+	for _, c := range claims {
+		switch why := gate.Withheld(c); {
+		case why.Finding != "":
+			return Withheld, why.Finding
+		case why.Bias != 0:
+			return Untested, ""
+		}
+	}
+	return o, ""
 }
 
 // Best returns the name of the variant that beats all other contenders, or "".

@@ -15,7 +15,7 @@ const (
 	Won           Verdict = "winner"          // one variant beats all others
 	Tied          Verdict = "tie"             // the best value is only negligibly ahead of the next
 	TooLittleData Verdict = "too-little-data" // it is further ahead, but not significantly, or it cannot be tested
-	Incomparable  Verdict = "not-comparable"  // there are no two valid values, or the best is biased or comes from other work
+	Incomparable  Verdict = "not-comparable"  // there are no two valid values, or the best is biased, invalid or from other work
 )
 
 // Verdict says whether the configuration has a winner and, if not, whether more data could give it one.
@@ -23,7 +23,7 @@ func (s Standing) Verdict() Verdict {
 	switch {
 	case s.Best() != "":
 		return Won
-	case s.Outcome == Uncontested, s.Outcome == Unranked, s.Outcome == Unlike:
+	case s.Outcome == Uncontested, s.Outcome == Unranked, s.Outcome == Unlike, s.Outcome == Withheld:
 		return Incomparable
 	case s.Tied() != nil:
 		return Tied

@@ -7,7 +7,6 @@ import (
 
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
-	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/result"
 )
@@ -22,11 +21,11 @@ type ThresholdCheck struct {
 
 // Miss is a run that does not meet a threshold.
 type Miss struct {
-	Run     *result.Result
-	Value   float64
-	Defined bool
-	Bias    outcome.Outcome // why the run does not meet the threshold, although its value does
-	excess  float64         // the distance from the bound
+	Run         *result.Result
+	Value       float64
+	Defined     bool
+	gate.Reason         // why the run does not meet the threshold, although its value does
+	excess      float64 // the distance from the bound
 }
 
 // CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
@@ -39,13 +38,13 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 		}
 		c.Checked++
 		v, defined := t.Metric.Of(r)
-		switch verdict, bias := gate.Judge(t, r); {
+		switch verdict, why := gate.Judge(t, r); {
 		case !defined, r.Peak != nil && r.Peak.Shape == result.PeakNone:
 			c.Misses = append(c.Misses, Miss{Run: r, excess: math.Inf(1)})
 		case verdict == gate.Inconclusive:
-			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Bias: bias})
-		case bias != 0:
-			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Bias: bias, excess: math.Inf(1)})
+			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Reason: why})
+		case !why.Stands():
+			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Reason: why, excess: math.Inf(1)})
 		case verdict == gate.Missed:
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
 		case steady.Of(r).NotSteady():

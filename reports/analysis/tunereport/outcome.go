@@ -38,7 +38,7 @@ func (b *Best) Detail() Detail {
 		return TooLittleData
 	case b.Status == Feasible && b.Default.ClearlyRejected():
 		return Stabilized
-	case b.Status == NotSignificant && b.Reason != OtherWork && b.Reason != TradeOff && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
+	case b.Status == NotSignificant && b.Reason != OtherWork && b.Reason != Withheld && b.Reason != TradeOff && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
 		return DefaultMayBeFeasible
 	default:
 		return NoDetail

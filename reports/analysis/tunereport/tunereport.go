@@ -85,6 +85,7 @@ const (
 	OtherWork Reason = "other-work" // the two sides did not do the same work
 	TradeOff  Reason = "trade-off"  // fewer requests starve, but they wait much longer
 	Untested  Reason = "untested"   // the runs are too short, or have no confidence interval
+	Withheld  Reason = "withheld"   // a critical finding invalidates the comparison
 )
 
 // Best is the result of one search.

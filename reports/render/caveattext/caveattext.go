@@ -3,6 +3,7 @@
 package caveattext
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,6 +34,11 @@ func Kinds() (all []caveat.Kind) {
 
 // Mark returns a few words for a kind of caveat. Its sentence begins with them.
 func Mark(kind caveat.Kind) string { return rowOf(kind).mark }
+
+// MarkOf is like Mark, for a finding of any kind.
+func MarkOf(kind string) string {
+	return cmp.Or(Mark(caveat.Kind(kind)), strings.ReplaceAll(kind, "-", " "))
+}
 
 // Severity returns that of the most serious caveat.
 func Severity(caveats caveat.List) note.Severity {

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
@@ -21,7 +22,7 @@ import (
 
 // The kinds of finding that are neither caveats nor notes of a run.
 const (
-	incomplete          = "incomplete"           // runs are missing
+	incomplete          = gate.Incomplete        // runs are missing
 	skippedChecks       = "skipped-checks"       // a run skipped a check
 	isolationNote       = "isolation-check"      // the isolation check has a gap
 	allowedAnomaly      = "allowed-anomaly"      // SQL transactions had an anomaly that their level allows

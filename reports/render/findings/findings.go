@@ -32,11 +32,6 @@ type Finding struct {
 	paraphrase string // replaces Text on a page or in a caption
 }
 
-// mark returns a few words for the kind.
-func (f *Finding) mark() string {
-	return cmp.Or(caveattext.Mark(caveat.Kind(f.Kind)), strings.ReplaceAll(f.Kind, "-", " "))
-}
-
 // sentence returns the text with a capital letter and a full stop.
 func (f *Finding) sentence() string {
 	text := strings.TrimSuffix(cmp.Or(f.paraphrase, f.Text), ".") + departureEffects[f.Note.Args.Effect]
@@ -137,7 +132,7 @@ func (l List) byRemedy() (joined List) {
 func (l List) marks() string {
 	var all []string
 	for _, f := range l {
-		all = append(all, strings.TrimSuffix(f.mark()+" (`"+strings.Join(f.Scope, "`, `")+"`)", " (``)"))
+		all = append(all, strings.TrimSuffix(caveattext.MarkOf(f.Kind)+" (`"+strings.Join(f.Scope, "`, `")+"`)", " (``)"))
 	}
 	return strings.Join(all, "; ")
 }
@@ -169,7 +164,7 @@ func (l List) counted(selects func(Finding) bool, least int, what, details strin
 // Footnotes returns a short line for each finding of at least a severity, as in "Gave up: occ (class long), to".
 func (l List) Footnotes(lowest note.Severity) (lines []string) {
 	for _, f := range l.From(lowest) {
-		lines = append(lines, strings.TrimSuffix(prose.Capitalized(f.mark())+": "+strings.Join(f.Scope, ", "), ": "))
+		lines = append(lines, strings.TrimSuffix(prose.Capitalized(caveattext.MarkOf(f.Kind))+": "+strings.Join(f.Scope, ", "), ": "))
 	}
 	return slices.Compact(lines)
 }

@@ -13,7 +13,7 @@ func Rings(view *rank.View) map[*result.Result]bool {
 	}
 	ringed := map[*result.Result]bool{}
 	for _, o := range view.Optima() {
-		if o.Top.Ranked() && o.Outcome != rank.Unlike && o.Top.Point.Of(view.Axis.Dimension).Text != "" {
+		if o.Top.Ranked() && o.Outcome != rank.Unlike && o.Outcome != rank.Withheld && o.Top.Point.Of(view.Axis.Dimension).Text != "" {
 			ringed[o.Top.Runs[0]] = true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/render/caveattext"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -133,12 +134,14 @@ func (t *conclusionText) opened(first Sentence) Sentence {
 // outcome states the most decisive outcome that any configuration has.
 func (t *conclusionText) outcome() Sentence {
 	title := t.By.Metric().Title()
-	unlike, untested := t.Having(rank.Unlike), t.Having(rank.Untested)
+	withheld, unlike, untested := t.Having(rank.Withheld), t.Having(rank.Unlike), t.Having(rank.Untested)
 	switch {
 	case len(t.SoleLeads()) > 0:
 		return t.soleLeads()
 	case len(t.Leads) > 0:
 		return t.sharedLeads().add(t.inconclusiveClause())
+	case len(withheld) > 0:
+		return plain("there is no winner in " + title + t.where(withheld) + invalidatedBy(withheld[0]))
 	case len(unlike) > 0:
 		return plain("there is no winner in " + title + t.where(unlike) + ", because the " + t.rivals() + " did different work")
 	case len(untested) > 0:
@@ -148,6 +151,11 @@ func (t *conclusionText) outcome() Sentence {
 	default:
 		return t.uncontested()
 	}
+}
+
+// invalidatedBy returns the clause that names the finding by which a standing is withheld.
+func invalidatedBy(s rank.Standing) string {
+	return ", because the comparison is not valid (" + caveattext.MarkOf(s.Finding) + ")"
 }
 
 // exception returns a clause on the configurations in which the outcome would mislead, or "": those in which the sole

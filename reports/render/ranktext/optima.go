@@ -82,6 +82,8 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 		best.Interval = "(not ranked)"
 	case o.Outcome == rank.Unlike:
 		return []answer.Cell{{Text: "no winner", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
+	case o.Outcome == rank.Withheld:
+		return []answer.Cell{{Text: "no winner", Interval: "(" + caveattext.MarkOf(o.Finding) + ")", Mark: answer.Warning}, {Text: "–"}}
 	case o.MayLieBeyond():
 		best.Interval = EdgeMark
 	}

@@ -101,6 +101,8 @@ func (t *conclusionText) withoutLeader(conclusions []*rank.Conclusion) Sentence 
 		return plain("the differences are negligible in every metric")
 	case everywhere(rank.Tie):
 		return plain("the " + t.rivals() + " tie in every metric")
+	case everywhere(rank.Withheld):
+		return plain("there is no winner" + invalidatedBy(t.Standings[0]))
 	case everywhere(rank.Unlike):
 		return plain("there is no winner, because the " + t.rivals() + " did different work")
 	case everywhere(rank.Untested) && slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Peak != nil }):

@@ -265,7 +265,7 @@ func halfCell(v *rank.Variant) string {
 func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
 	top, mark, best := &s.Contenders()[0], ranktext.Disqualification(s, v), s.Best()
 	// A value that is too low is no baseline for one that is not.
-	alike := top.Ranked() && s.Outcome != rank.Unlike && !v.Unlike(top) && (top.FlatteredBy() == 0 || v.FlatteredBy() != 0)
+	alike := top.Ranked() && s.Outcome != rank.Unlike && s.Outcome != rank.Withheld && !v.Unlike(top) && (top.FlatteredBy() == 0 || v.FlatteredBy() != 0)
 	if w.vsFirst && v.Valid() { // other conditions are meant to be other work
 		top, mark, best, alike = &s.Variants[0], "", "", s.Variants[0].Valid()
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
@@ -35,6 +36,9 @@ type Limit struct {
 	// Provisional says that the search was interrupted before it had established Carried.
 	Provisional bool
 }
+
+// Undecided reports whether the search ended without confirming any load, although the condition was false at some.
+func (l Limit) Undecided() bool { return l.Carried == 0 && l.Passed > 1 && !l.Provisional }
 
 // LoadSearch is the outcome of raising the load until a condition becomes true.
 type LoadSearch struct {
@@ -142,6 +146,9 @@ func (l *Limit) carriedCells(by rank.By) []string {
 	if l.Carried == 0 && l.Provisional {
 		return []string{"not yet known", "–"}
 	}
+	if l.Undecided() {
+		return []string{"inconclusive", "–"}
+	}
 	if l.Carried == 0 {
 		return []string{"none", "–"}
 	}
@@ -192,8 +199,10 @@ func describeLoad(until metric.Conjunction, runs []*result.Result) string {
 	}
 	var values []string
 	for _, x := range until {
-		if why := runtext.Hidden(x.Metric, runs...); why != "" {
-			return why
+		for _, r := range runs {
+			if why := gate.Against(x.Negated(), r); why.LastingBias() {
+				return runtext.Biased(x.Metric, r, why.Bias)
+			}
 		}
 		text := x.Metric.FormatUndefined()
 		if v, defined := metric.Mean(x.Metric, runs); defined {

@@ -50,7 +50,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	room := prose.ScreenLines - strings.Count(prose.Sections(heading, best)+remarks, "\n") - 2 // blank lines
 	body, headline := form.body(max(minBodyLines, room)), ""
 	// Bars show every lead at a glance, unless the lead changes hands, or the longest bar is no winner.
-	evident := body.isBars && len(conclusion.SoleLeads()) <= 1 && len(conclusion.Having(rank.Unlike)) == 0
+	evident := body.isBars && len(conclusion.SoleLeads()) <= 1 && len(conclusion.Having(rank.Unlike, rank.Withheld)) == 0
 	if choice != nil || (conclusion.Contested() || conclusion.Weaker() != nil) && !evident {
 		headline = s.Sentences(ranktext.Headline(conclusion))
 		if !body.isBars {

@@ -10,6 +10,7 @@ import (
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/render/caveattext"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
@@ -19,8 +20,8 @@ import (
 const maxMissesListed = 20
 
 // CheckThresholds tests comparisons that every run must meet, and describes the
-// outcome in lines of at most width columns. A run misses a threshold if its value is undefined or
-// if the run itself is missing. Availability metrics apply only to runs with a fault plan. The prediction
+// outcome in lines of at most width columns. A run misses a threshold if its value is undefined. The
+// outcome is at best inconclusive if runs are missing. Availability metrics apply only to runs with a fault plan. The prediction
 // of a measured run is not tested.
 func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, width int) (text string, verdict gate.Verdict) {
 	results, cut := result.Finished(result.WithLosses(result.Printable(runset.WithoutPredictions(results))))
@@ -29,20 +30,21 @@ func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, wi
 	}
 	w := &runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Width: max(width, layout.ScreenWidth)}}
 	for _, t := range thresholds {
-		lines, v := thresholdLines(w, t, len(cut)+results[0].MissingRuns())
+		lines, v := thresholdLines(w, t, max(len(cut), results[0].MissingRuns()))
 		text, verdict = text+lines, max(verdict, v)
 	}
 	return text, verdict
 }
 
-// thresholdLines describes the outcome of one threshold. absent is the number of runs without a result, which
-// count as missing the threshold.
+// thresholdLines describes the outcome of one threshold. absent is the number of runs without a result.
 func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text string, verdict gate.Verdict) {
 	check := regress.CheckThreshold(t, w.Results)
 	misses, runs := check.Misses, units.Quantity(uint64(check.Checked+absent), "run", "runs")
 	heading, verdict := "MISSED  ", gate.Missed
-	if len(misses)+absent == 0 {
-		misses, heading, verdict = check.Doubts, "INCONCLUSIVE  ", gate.Inconclusive
+	if len(misses) == 0 {
+		// The runs that are only in doubt because others are missing need no line.
+		misses = slices.DeleteFunc(check.Doubts, func(m regress.Miss) bool { return m.Reason == gate.Reason{Finding: gate.Incomplete} })
+		heading, verdict = "INCONCLUSIVE  ", gate.Inconclusive
 	}
 	if len(misses)+absent == 0 {
 		if check.Unsteady > 0 {
@@ -76,6 +78,8 @@ func missedValue(t metric.Comparison, m regress.Miss, verdict gate.Verdict) stri
 	v := m.Value
 	text := t.Metric.Format(v)
 	switch {
+	case m.Finding != "" && m.Bias == 0:
+		return text + ", but that is not valid: " + caveattext.MarkOf(m.Finding)
 	case verdict == gate.Inconclusive:
 		return text + ", but a longer run may give more; " + longerRun(m.Run)
 	case m.Bias.Has(gate.EndedTooSoon):

@@ -106,6 +106,7 @@ var reasonTexts = map[tunereport.Reason]string{
 	tunereport.Tie:       "negligible",
 	tunereport.OtherWork: "not comparable",
 	tunereport.Untested:  "not tested",
+	tunereport.Withheld:  "not valid",
 	tunereport.TradeOff:  "trade-off",
 }
 

@@ -1,6 +1,7 @@
 package loadsearch
 
 import (
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/result"
@@ -25,13 +26,13 @@ func ParseCondition(text string) (*Condition, error) {
 // Holds evaluates the condition on the means of runs that differ only in their seeds. It always returns true if
 // one of the runs fails or does not sustain its load. A comparison whose metric is undefined, such as latency when
 // nothing committed, counts as true, as does one whose value looks better than the runs are, such as latency if many
-// requests fail.
+// requests fail. Runs that are merely short count by their values, so a load at which it is false needs a confirmation.
 func (c *Condition) Holds(runs []*result.Result) bool {
 	if !steady.Under(c.all, runs...).Sustained() {
 		return true
 	}
 	for _, x := range c.all {
-		if v, defined := metric.Mean(x.Metric, runs); defined && !x.Holds(v) && !metric.HiddenByOverload(x.Metric, runs...) {
+		if v, defined := metric.Mean(x.Metric, runs); defined && !x.Holds(v) && !gate.Against(x.Negated(), runs...).LastingBias() {
 			return false
 		}
 	}

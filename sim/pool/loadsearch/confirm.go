@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/peakload"
 	"interleave/reports/analysis/stats"
@@ -23,7 +24,8 @@ const (
 )
 
 // confirmation finds a load that holds, at or below the boundary that a Limit has found. A load holds if all its runs on
-// fresh seeds are sustained, and the confidence interval of a metric of the condition lies clear of its bound.
+// fresh seeds are sustained, and the confidence interval of a metric of the condition lies clear of its bound. As
+// under --require, the gate must not withhold that in any of the runs.
 //
 // The runs are as long as those at a peak, unless the user has fixed their length. Near its limit, a system is calm for
 // long periods between bursts of conflicts, so shorter runs understate its tail latency.
@@ -53,7 +55,7 @@ func (c *confirmation) probes() []probe {
 	boundary := found.Carried
 	low, high := 0, 0 // the highest load that holds, and the lowest above it that does not
 	for _, p := range slices.Backward(c.curve) {
-		if len(p.results) < c.seeds && !c.limit.condition.Holds(p.results) {
+		if len(p.results) < c.seeds && len(c.usable(p)) > 0 {
 			return []probe{{p.load, c.seeds}}
 		}
 		if c.holds(p) {
@@ -78,14 +80,20 @@ func (c *confirmation) probes() []probe {
 	return []probe{{load, firstSeeds}}
 }
 
-func (c *confirmation) holds(p *point) bool {
-	if len(p.results) < c.seeds || c.limit.condition.Holds(p.results) {
-		return false
+// usable returns the comparisons that the runs at a load may show to be false.
+func (c *confirmation) usable(p *point) metric.Conjunction {
+	if c.limit.condition.Holds(p.results) {
+		return nil
 	}
-	return slices.ContainsFunc(c.until, func(x metric.Comparison) bool {
+	return slices.DeleteFunc(slices.Clone(c.until), func(x metric.Comparison) bool {
+		return slices.ContainsFunc(p.results, func(r *result.Result) bool { return !gate.Against(x.Negated(), r).Stands() })
+	})
+}
+
+func (c *confirmation) holds(p *point) bool {
+	return len(p.results) >= c.seeds && slices.ContainsFunc(c.usable(p), func(x metric.Comparison) bool {
 		i := intervalOf(x.Metric, p.results)
-		excluded := !x.Holds(i.Mean) && !x.Holds(max(i.Mean-i.Half, 0)) && !x.Holds(i.Mean+i.Half)
-		return i.Known() && excluded && !metric.HiddenByOverload(x.Metric, p.results...)
+		return i.Known() && !x.Holds(i.Mean) && !x.Holds(max(i.Mean-i.Half, 0)) && !x.Holds(i.Mean+i.Half)
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/peakload"
@@ -115,7 +117,8 @@ func deviationOf(r *result.Result) float64 {
 // load where only the mean meets a bound, half of the reported runs would miss it. The margin is therefore the standard
 // deviation of the difference between that mean and a reported run, which is longer than these.
 func test(c metric.Comparison, results []*result.Result) (holds, borderline bool) {
-	if metric.FailsByOverload(c, results...) {
+	// A rare class may be absent from these runs, but not from the reported ones.
+	if why := gate.Against(c, results...); !why.Stands() && why != (gate.Reason{Finding: string(caveat.NeverRan)}) {
 		return false, len(results) < minSeeds
 	}
 	values := make([]float64, len(results))
