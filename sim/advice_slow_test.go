@@ -19,7 +19,7 @@ func TestBackoffIsNotAdvisedInVain(t *testing.T) {
 		"protocol=2pl-nowait ops=1 rmw=1 keys=2 clients=100 warmup=30s duration=120s",
 	} {
 		flags := strings.Fields(worldwide + settings)
-		r := runFlags(t, flags)
+		r := runFlags(t, append(flags, "backoff-max=100ms"))
 		if longer := runFlags(t, append(flags, "backoff-max=3s")); r.AbortRatio < 0.5 || raisesThroughput(r, longer) || hasNote(r, note.ShortBackoff) {
 			t.Errorf("%s: %.1f txn/s, and %.1f with a longer backoff; abort rate %.2f, notes %q", settings, r.Throughput, longer.Throughput, r.AbortRatio, r.Notes)
 		}

@@ -158,8 +158,8 @@ var allAdvice = []advice{{
 	helped: func(before, after *reports.Result) bool {
 		return 2*after.Classes[0].Latency.P99NS < before.Classes[0].Latency.P99NS
 	},
-	quick: "replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=1 mpl=2 requests=200",
-	more:  []string{"replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=2,bg=1 cpus=1 cpu-op=400us clients=100 mpl=8 duration=10s"},
+	quick: "replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=1 admission-order=fifo mpl=2 requests=200",
+	more:  []string{"replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=2,bg=1 admission-order=fifo cpus=1 cpu-op=400us clients=100 mpl=8 duration=10s"},
 }, {
 	kind: note.AwaitsRetries, helped: raisesThroughput,
 	quick: "replication=none distribution=uniform protocol=aria param=fallback=true keys=100 ops=4 backoff=20ms max-attempts=5 requests=300",
@@ -169,11 +169,11 @@ var allAdvice = []advice{{
 	},
 }, {
 	kind: note.ShortBackoff, helped: raisesThroughput,
-	quick: "replication=none network=five-regions nodes=5 distribution=uniform protocol=to keys=100 ops=5 rmw=0.5 clients=50 warmup=10s duration=60s",
+	quick: "replication=none network=five-regions nodes=5 distribution=uniform protocol=to keys=100 ops=5 rmw=0.5 clients=50 backoff-max=100ms warmup=10s duration=60s",
 	more: []string{
-		worldwide + "protocol=to ops=4 theta=0.9 clients=50 warmup=30s duration=300s",
-		worldwide + "protocol=mvto keys=100 theta=0.1 ops=5 rmw=0.5 clients=30 warmup=30s duration=300s",
-		worldwide + "protocol=2pl-nowait keys=300 theta=0.1 clients=40 warmup=60s duration=600s",
+		worldwide + "protocol=to ops=4 theta=0.9 clients=50 backoff-max=100ms warmup=30s duration=300s",
+		worldwide + "protocol=mvto keys=100 theta=0.1 ops=5 rmw=0.5 clients=30 backoff-max=100ms warmup=30s duration=300s",
+		worldwide + "protocol=2pl-nowait keys=300 theta=0.1 clients=40 backoff-max=100ms warmup=60s duration=600s",
 		skewedKeys + "protocol=2pl-nowait network=5ms retry=fixed workload=bank keys=10 theta=0.1 warmup=2s duration=8s",
 		skewedKeys + "protocol=to network=three-zones workload=bank keys=20 backoff=0s warmup=1s duration=5s",
 	},

@@ -54,7 +54,6 @@ func TestObservationsReachTheRules(t *testing.T) {
 		kind     note.Kind
 	}{
 		{"protocol=occ keys=60 clients=8 retry=adaptive backoff-max=2ms", note.BackoffCapped},
-		{"protocol=occ keys=60 clients=8 backoff=100ms", note.BackoffCapped},
 		{"clients=2 loss=0.01", note.NoCongestionControl},
 		{"replication=none shards=1 ops=2 clients=4 page-io=5ms buffer-hits=1", note.Unsteady},
 	} {
@@ -70,7 +69,7 @@ func TestObservationsReachTheRules(t *testing.T) {
 
 func TestLivelockNamesShortBackoff(t *testing.T) {
 	const (
-		settings = "protocol=to network=five-regions distribution=zipfian keys=30 requests=3000 "
+		settings = "protocol=to network=five-regions distribution=zipfian keys=30 backoff-max=100ms requests=3000 "
 		want     = "the backoff (--backoff-max 100ms) is below a network round trip (247ms)"
 	)
 	for bound, verdict := range map[string]reports.Verdict{"": reports.VerdictLivelocked, "max-virtual-time=30s": reports.VerdictVirtualTimeBound} { // order: the cases are independent

@@ -120,7 +120,7 @@ func TestLIFOKeepsGoodput(t *testing.T) {
 func TestQueueThatIgnoresPrioritiesIsNoted(t *testing.T) {
 	const classes = "classes=fg:1:ops=2;bg:1:ops=8 requests=200 "
 	for settings, want := range map[string]bool{
-		"mpl=2 priority=fg=1": true, "clients=2 rate=400 priority=fg=1 admission-order=lifo": true,
+		"mpl=2 priority=fg=1 admission-order=fifo": true, "mpl=2 priority=fg=1": false, "clients=2 rate=400 priority=fg=1 admission-order=lifo": true,
 		"mpl=2": false, "priority=fg=1": false, "mpl=2 priority=fg=1 admission-order=priority protocol=occ": false,
 	} {
 		if r := runAbandoning(t, classes+settings); hasNote(r, note.QueueIgnoresPriorities) != want || hasNote(r, note.PrioritiesIgnored) {

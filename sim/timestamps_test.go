@@ -307,7 +307,7 @@ func TestTimestampSettingsAreChecked(t *testing.T) {
 		want     string
 	}{
 		{[]string{"protocol=ssi", "timestamps=clock"}, "timestamps: clock cannot be used with protocol ssi, which needs the timestamps of its snapshots in real-time order: want counter or oracle"},
-		{[]string{"protocol=to", "clock-skew=1ms"}, "clock-skew: 1ms has no effect with timestamps counter: want timestamps clock"},
+		{[]string{"protocol=to", "timestamps=counter", "clock-skew=1ms"}, "clock-skew: 1ms has no effect with timestamps counter: want timestamps clock"},
 		{[]string{"protocol=to", "timestamps=clock", "oracle-service=1ms"}, "oracle-service: 1ms has no effect with timestamps clock: want timestamps oracle"},
 		{[]string{"protocol=to", "timestamps=clock", "clock-drift=50"}, "clock-drift: 50 has no effect with clock-skew 0s: want a clock-skew above 0s"},
 		{[]string{"protocol=to", "timestamps=clock", "clock-catch-up=true,false"}, "clock-catch-up: true,false has no effect with clock-skew 0s"},

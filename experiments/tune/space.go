@@ -19,7 +19,7 @@ type space struct {
 	settings []setting // by dimension
 	fixed    []setting // given by the user and in effect in base
 	valid    map[string]bool
-	// raisesMax says that a longer backoff raises backoff-max, as it does in a spec that does not give the limit.
+	// raisesMax says that a longer backoff raises backoff-max, because the spec does not give the limit.
 	raisesMax bool
 }
 

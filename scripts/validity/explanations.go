@@ -4,7 +4,7 @@ import "interleave/reports"
 
 // Settings that several explanations share.
 const (
-	fiveRegions = "--network five-regions --nodes 5 --shards 5 --replication quorum --workload-param txn-shards=2 --pipeline"
+	fiveRegions = "--network five-regions --nodes 5 --shards 5 --backoff-max 100ms --replication quorum --workload-param txn-shards=2 --pipeline"
 	mostlyLocal = " --workload-param remote=0.1"
 	lightLoad   = fiveRegions + " --clients 25 --distribution uniform --requests 1000"
 	heavyLoad   = fiveRegions + " --clients 600 --requests 2000 --distribution zipfian"
@@ -71,7 +71,7 @@ var systemsExplained = section{
 			lines(heavyLoad+mostlyLocal+hotRows, "--protocol calvin", "--protocol spanner", "--protocol calvin --logic client", "--protocol spanner")),
 		explanation("Without `--pipeline` and without locality, `calvin` beats `cockroach` because each operation of `cockroach` crosses regions",
 			"nine transactions in ten use only their local shard", throughput,
-			rivals("--network five-regions --nodes 5 --shards 5 --clients 25 --distribution uniform"+quorum,
+			rivals("--network five-regions --nodes 5 --shards 5 --backoff-max 100ms --clients 25 --distribution uniform"+quorum,
 				"--protocol calvin", "--protocol cockroach", "", "--workload-param txn-shards=2"+mostlyLocal)),
 	},
 }
@@ -236,10 +236,10 @@ var guidesExplained = section{
 			rivals(paperGuide, "--protocol mvto", "--protocol 2pl-woundwait", "", "--rmw 1")),
 		explanation("Under `2pl`, a backoff of 100 ms beats one of 1 ms because it shortens the lock queues",
 			"the queues are short anyway (`--mpl 8`)", throughput,
-			rivals(guideKeys+" --protocol 2pl", "--backoff 100ms", "--backoff 1ms", "", "--mpl 8")),
+			rivals(guideKeys+" --protocol 2pl --backoff-max 100ms", "--backoff 100ms", "--backoff 1ms", "", "--mpl 8")),
 		explanation("Under `occ`, a backoff of 1 ms beats one of 100 ms because the long one leaves clients idle",
 			"another client takes each free slot (`--clients 96 --mpl 8`)", throughput,
-			rivals(guideKeys+" --protocol occ", "--backoff 1ms", "--backoff 100ms", "", "--clients 96 --mpl 8")),
+			rivals(guideKeys+" --protocol occ --backoff-max 100ms", "--backoff 1ms", "--backoff 100ms", "", "--clients 96 --mpl 8")),
 	},
 }
 

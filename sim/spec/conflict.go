@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/settingtable"
 )
 
 // conflict is the error for settings that are valid individually, but not together. If one of them
@@ -19,6 +20,7 @@ type conflict struct {
 	// unused means that a setting merely has no effect. Such a setting is dropped without an error if it comes
 	// from a YCSB property file or a testbed, since that file was written for another program.
 	unused bool
+	unmet  *settingtable.Requirement // the requirement of an unused setting that no run meets, if that is the cause
 }
 
 // Unwrap returns the underlying error.
@@ -42,7 +44,7 @@ func errorInKey(key, format string, args ...any) error {
 
 // unusedf returns the conflict for a setting that has no effect with the value of another. Either may
 // override the other.
-func unusedf(key, other, format string, args ...any) error {
+func unusedf(key, other, format string, args ...any) *conflict {
 	keys := []string{key, other}
 	return &conflict{error: errorInKey(key, format, args...), overridable: keys, overriders: keys, unused: true}
 }

@@ -88,7 +88,9 @@ func (d defaults) values(f *Field, r *Run) []string {
 		return []string{one}
 	}
 	if v := f.defaultIn(r); v != "" {
-		if f.Name == "distribution" {
+		if f.Name == "distribution" && v == f.Default {
+			v = cmp.Or(d.given.impliedDistribution(), v)
+		} else if f.Name == "distribution" {
 			v = d.given.tunableDistribution(v)
 		}
 		return f.splitDefault(v)
@@ -109,6 +111,7 @@ func (d defaults) complete(r *Run) error {
 	if err := fieldTable.completeParams(r); err != nil {
 		return err
 	}
+	d.implyParams(r)
 	d.upgrade.applyParams(r)
 	d.keepSmallBankMix(r)
 	if r.Duration > 0 {
@@ -119,22 +122,13 @@ func (d defaults) complete(r *Run) error {
 		return err
 	}
 	d.upgrade.applySettings(r)
-	d.raiseBackoffMax(r)
+	d.chooseBackoffMax(r)
+	d.coverHotSet(r)
 	d.chooseExtension(r)
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
 	d.chooseStarvationRule(r)
 	return nil
-}
-
-// raiseBackoffMax keeps the default limit of the backoff from refusing a longer first backoff. The limit is raised no
-// further, so that it does not jump where the two meet; the run then notes that its backoff cannot grow.
-func (d defaults) raiseBackoffMax(r *Run) {
-	// If a flag replaces the retry policy of a file, the file's backoff is for another policy, and gives way instead.
-	forOtherPolicy := d.given["retry"].source > d.given["backoff"].source
-	if !d.given.has("backoff-max") && !forOtherPolicy && r.retryReads("backoff") && r.retryReads("backoff-max") {
-		r.BackoffMax = max(r.BackoffMax, r.Backoff)
-	}
 }
 
 // setAgain gives a setting with a single value that value, or its default, whether or not r uses it.
@@ -223,13 +217,19 @@ func (r *Run) onOneServer() bool {
 // defaultIn returns the default of the setting in the partially built run r. For example, some
 // workloads specify their number of clients or requests, and a YCSB core mix implies a distribution.
 func (f *Field) defaultIn(r *Run) string {
-	if d := protocolDefault(r.Protocol, f.Name); d != "" {
+	if d := cmp.Or(protocolDefault(r.Protocol, f.Name), r.impliedDefault(f.Name)); d != "" {
 		return d
 	}
-	return f.commonDefaultIn(r)
+	common := f.commonDefaultIn(r)
+	if f.Name == "requests" {
+		if usual, _ := strconv.Atoi(common); r.requestsToMoveHotSet() > usual {
+			return strconv.Itoa(r.requestsToMoveHotSet())
+		}
+	}
+	return common
 }
 
-// commonDefaultIn is like defaultIn, but ignores the protocol's own defaults.
+// commonDefaultIn is like defaultIn, but ignores the protocol's own defaults and the implied ones.
 func (f *Field) commonDefaultIn(r *Run) string {
 	if d := cmp.Or(r.phaseDefault(f.Name), r.regionalDefault(f.Name)); d != "" {
 		return d

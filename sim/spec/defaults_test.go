@@ -71,9 +71,12 @@ func TestSettingThatNeedsAProtocolsDefault(t *testing.T) {
 
 func TestDefaultBackoffMaxAdmitsAnyBackoff(t *testing.T) {
 	for _, c := range []struct{ file, flag, value, want string }{
-		{"", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-100ms 200ms-200ms"},
+		{"", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-1s 200ms-2s"},
+		{"version: 0.11.0", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-100ms 200ms-200ms"},
+		{"", "network", "three-zones,five-regions", "1ms-100ms 1ms-2s"},
+		{"version: 0.11.0", "network", "five-regions", "1ms-100ms"},
 		{"backoff: 2s", "retry", "fixed", "2s-100ms"},
-		{"retry: adaptive", "backoff", "2s", "2s-2s"},
+		{"retry: adaptive", "backoff", "2s", "2s-20s"},
 		{"backoff-max: 1s", "backoff", "200ms", "200ms-1s"},
 		{"retry: fixed\nbackoff: 2s", "retry", "exponential", "1ms-100ms"},
 	} {

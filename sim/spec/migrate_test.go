@@ -36,7 +36,7 @@ func migrated(t *testing.T, text string) (commands []string, notes string) {
 const formerRulesNote = "ignoring former rules, so results may differ from those of earlier versions: "
 
 func TestFormerRulesAreDroppedWithOneNote(t *testing.T) {
-	const uniform, moving = "protocol: 2pl\ndistribution: uniform\n", "protocol: 2pl\ndistribution: moving-hotspot\n"
+	const uniform, moving = "protocol: 2pl\ndistribution: uniform\n", "protocol: 2pl\ndistribution: moving-hotspot\nrequests: 500\n"
 	for _, c := range []struct{ current, former, want string }{
 		{uniform, "stopping-rule: v1\ncollapse-guard: always", "stopping-rule=v1 collapse-guard=always"},
 		{uniform, "collapse-guard: auto", "collapse-guard=auto"},

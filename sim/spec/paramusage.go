@@ -78,6 +78,12 @@ func (a assignments) paramUses(r *Run) (all []paramUse) {
 	return all
 }
 
+// isUnremarkable reports whether the parameter is given a single value that is the default, or that was converted from
+// another program's file.
+func (u *paramUse) isUnremarkable(given assignment) bool {
+	return len(given.values) == 1 && (given.values[0] == u.Canonical(u.Default) || given.source < fromSpecFile)
+}
+
 // cause returns what keeps the parameter from having an effect, such as "detect=immediate".
 func (u *paramUse) cause() string {
 	r := u.owner.run
@@ -146,8 +152,7 @@ type idleParam struct {
 	everywhere bool // it affects no run
 }
 
-// idleParams returns the given parameters that cannot affect some runs. It leaves out a single value that is the default,
-// or that was converted from another program's file.
+// idleParams returns the given parameters that cannot affect some runs. It leaves out the unremarkable ones.
 func (u usage) idleParams() (all []*idleParam) {
 	if !u.given.givesConditionalParam() {
 		return nil
@@ -157,8 +162,7 @@ func (u usage) idleParams() (all []*idleParam) {
 		for _, use := range u.given.paramUses(&u.runs[i]) {
 			given := u.given[use.key]
 			used[use.key] = used[use.key] || use.unmet == nil
-			unremarkable := len(given.values) == 1 && (given.values[0] == use.Canonical(use.Default) || given.source < fromSpecFile)
-			if use.unmet == nil || unremarkable {
+			if use.unmet == nil || use.isUnremarkable(given) {
 				continue
 			}
 			cause := use.cause()

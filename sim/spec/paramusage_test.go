@@ -12,14 +12,15 @@ func TestParametersWithoutEffect(t *testing.T) {
 		runs       int
 		want       string // all notes
 	}{
-		{after + "}", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
+		{after + "}", "", 2, ""},
+		{after + "}\nversion: 0.11.0", "", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate; it needs detect=wait"},
 		{after + ", detect: wait}", "", 2, ""},
 		{after + ", detect: [immediate, wait]}", "", 4, "param 2pl.detect-after=10ms,1s has no effect with detect=immediate"},
 		{after + ", detect: wait}", "detect=probe", 2, "param 2pl.detect-after=10ms,1s has no effect with detect=probe; it needs detect=wait"},
 		{after + ", detect: wait}\nmix: [a, c]", "", 4, "param 2pl.detect-after=10ms,1s has no effect with this workload"},
-		{"", "detect-interval=1s", 1, "param detect-interval=1s has no effect with detect=immediate; it needs detect=interval"},
+		{"param: {detect: immediate}", "detect-interval=1s", 1, "param detect-interval=1s has no effect with detect=immediate; it needs detect=interval"},
 		{"", "detect-interval=100ms", 1, ""},
-		{"rows: [Late = 2pl detect-after=1s]", "", 1, "in the row Late, param 2pl.detect-after=1s has no effect with detect=immediate; it needs detect=wait"},
+		{"rows: [Late = 2pl detect=immediate detect-after=1s]", "", 1, "in the row Late, param 2pl.detect-after=1s has no effect with detect=immediate; it needs detect=wait"},
 		{"", "savepoint-locks=release,keep", 2, "param savepoint-locks=release,keep has no effect with this workload; it needs a workload with savepoints, such as ycsb with undo"},
 		{"workload-param: {scan-length-max: [5, 50]}", "", 2, "workload-param scan-length-max=5,50 has no effect with this workload; it needs a mix with scans"},
 		{"workload-param: {scan-length-min: 200, scan-length-max: [300, 400]}\nscan: [0, 0.5]", "", 4, "workload-param scan-length-max=300,400 has no effect with this workload"},

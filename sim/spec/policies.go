@@ -50,7 +50,7 @@ func retryField() Field {
 func admissionOrderField() Field {
 	f := choiceField(Field{
 		Name: admissionOrderName, Group: groupClients, Choices: policyNames(policy.ForAdmission), load: true,
-		help: message.Sprintf("admission policy, which chooses among the requests that wait for %v or for a client of an open loop: fifo, lifo or priority", message.Setting("mpl")),
+		help: message.Sprintf("admission policy, which chooses among the requests that wait for %v or for a client of an open loop: fifo, lifo or priority, the default with %v", message.Setting("mpl"), message.Setting("priority")),
 	}, func(r *Run) *string { return &r.AdmissionOrder })
 	f.get = (*Run).admissionName
 	return f

@@ -116,7 +116,7 @@ func TestWhatGivesWay(t *testing.T) {
 		{"requests=2000 clients=24", "duration=1s", "duration=1s requests= clients=24", "ignoring requests 2000 from the spec file: it conflicts with duration 1s"},
 		{"duration=1s", "requests=10", "duration= requests=10", "ignoring duration 1s from the spec file: it conflicts with requests 10"},
 		{"theta=0.9", "distribution=uniform", "theta= distribution=uniform", "ignoring theta 0.9 from the spec file: it conflicts with distribution uniform"},
-		{"distribution=uniform", "theta=0.9", "theta=,0.9 distribution=uniform,zipfian", "ignoring distribution uniform from the spec file: it conflicts with theta 0.9"},
+		{"distribution=uniform", "theta=0.9", "theta=0.9 distribution=zipfian", "ignoring distribution uniform from the spec file: it conflicts with theta 0.9"},
 		{"distribution=uniform,zipfian", "workload=queue", "distribution= requests=120 warmup=0s", ""},
 		{"distribution=latest theta=0.5", "workload=queue", "distribution= theta=", "ignoring distribution latest from the spec file: it conflicts with workload queue; ignoring theta 0.5 from the spec file: it conflicts with workload queue"},
 		{"clients=24 rate=5", "workload=two-transfers", "clients=2 rate=0", "ignoring rate 5 from the spec file: it conflicts with workload two-transfers; ignoring clients 24 from the spec file: it conflicts with workload two-transfers"},
@@ -216,6 +216,11 @@ func TestDefaultsAreIndependent(t *testing.T) {
 			}
 			if f.Name == "requests" || f.Name == "warmup" { // an explicit value is not extended, unless extend is given
 				if err := again.Set("extend", runs[0].Get("extend")); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if f.Name == "theta" { // an explicit value selects its distribution
+				if err := again.Set("distribution", s.Get("distribution")); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -131,6 +131,13 @@ var releases = []release{{
 	rules:   []formerDefault{{hotSetName, "per-client", func(_ assignments, r *Run) bool { return r.movesHotSet() }}},
 }, {
 	version: "0.11.0",
+	defaults: []formerDefault{
+		{"distribution", "uniform,zipfian", func(a assignments, r *Run) bool {
+			return a.has("theta") && workloads.CoreDistribution(r.WorkloadParam["mix"]) == ""
+		}},
+		{backoffMaxName, "100ms", hasImplied(backoffMaxName)},
+		{admissionOrderName, "fifo", hasImplied(admissionOrderName)},
+	},
 }, {
 	version: "0.12.0",
 }}

@@ -127,7 +127,7 @@ func (s *Spec) AtDefault(name string) bool {
 		return err == nil && f.Kind != KindMap
 	}
 	hasOwnDefault := func(protocol string) bool { return protocolDefault(protocol, name) != "" }
-	return s.Get(name) == f.Default && name != "requests" && name != "warmup" &&
+	return s.Get(name) == f.Default && name != "requests" && name != "warmup" && !s.given.mayImply(name) &&
 		!slices.ContainsFunc(s.given["protocol"].values, hasOwnDefault)
 }
 
@@ -143,11 +143,11 @@ func (s *Spec) Expand() ([]Run, error) {
 	s.notes.warnOfYCSBClient(s.given)
 	runs, err := s.tryExpand()
 	for err != nil {
-		note, ok := s.overrides.resolve(err, s.given)
-		if !ok {
+		if note, ok := s.overrides.resolve(err, s.given); ok {
+			s.notes.messages = append(s.notes.messages, message.Text(note))
+		} else if !s.given.imply(err) {
 			return nil, s.notes.explain(s.overrides.rootCause(err), s.given["workload"].values)
 		}
-		s.notes.messages = append(s.notes.messages, message.Text(note))
 		runs, err = s.tryExpand()
 	}
 	s.notes.warnOfMixE(runs)

@@ -198,7 +198,7 @@ func workloadFields() []Field {
 		}),
 		shorthandField(KindChoice, Field{
 			Name: "distribution", Group: groupWorkload, Choices: distributionNames,
-			help: message.Sprintf("key access distribution%v", seeList("distributions")),
+			help: message.Sprintf("key access distribution; the parameter of one, such as %v, selects it%v", message.Setting("theta"), seeList("distributions")),
 		}),
 		shorthandField(KindNumber, Field{
 			Name: "theta", Group: groupWorkload, alternatives: listed("0.6", "0.99"), Max: math.Inf(1), Want: "a number of at least 0",
@@ -307,7 +307,7 @@ func retryFields() []Field {
 		}, func(r *Run) *time.Duration { return &r.Backoff }),
 		durationField(Field{
 			Name: "backoff-max", Group: groupRetry, alternatives: scaledBy(10),
-			Help: "maximum delay before a retry",
+			Help: "maximum delay before a retry; the default rises to ten first backoffs, and to ten round trips if one exceeds it",
 		}, func(r *Run) *time.Duration { return &r.BackoffMax }),
 		backoffFactorField(),
 		floatField(Field{

@@ -112,7 +112,7 @@ func (u upgrader) affects(c *formerDefault, r *Run) bool {
 	}
 	f, _ := fieldNamed(c.setting)
 	return !u.given.has(f.Name) && u.formerDefault(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != "" &&
-		protocolDefault(r.Protocol, f.Name) != c.value
+		protocolDefault(r.Protocol, f.Name) != c.value && r.phaseDefault(f.Name) == ""
 }
 
 // FormerDefaults lists the defaults that the spec's runs have only because of its version, each as NAME=VALUE.

@@ -98,7 +98,9 @@ func (u usage) checkRequirements(f *Field) error {
 			return inapplicablef(f.Name, "protocol", "%s has no effect with protocol %s, which always has %v: leave it out",
 				u.given.brief(f.Name), u.runs[0].Protocol, message.Name(req.Setting, u.runs[0].Get(req.Setting)))
 		default:
-			return unusedf(f.Name, req.Setting, "%s has no effect with %v: want %s", u.given.brief(f.Name), message.Name(req.Setting, u.inEffect(req.Setting)), req.Want)
+			c := unusedf(f.Name, req.Setting, "%s has no effect with %v: want %s", u.given.brief(f.Name), message.Name(req.Setting, u.inEffect(req.Setting)), req.Want)
+			c.unmet = req.Requirement
+			return c
 		}
 	}
 	return nil

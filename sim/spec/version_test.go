@@ -139,6 +139,9 @@ func TestFormerDefaultsAreAccepted(t *testing.T) {
 		}
 		for _, flag := range flags {
 			for _, others := range []string{"seed=1", "replication=none", "distribution=uniform", "protocol=etcd", "rate=100"} {
+				if strings.HasPrefix(flag, others) { // A list cannot repeat a value.
+					continue
+				}
 				s, runs := convert(t, "seed: 1", others, flag)
 				f, _ := fieldNamed(d.setting)
 				// Without a protocol's name, queue also selects the granting policy of 2pl.

@@ -16,8 +16,8 @@ func shortRun(flags string) (stdout, stderr string) {
 func TestAGivenSkewComesFirst(t *testing.T) {
 	const runs = "--protocol 2pl,to --requests 100 "
 	zipfianFirst := func(text string) bool { return strings.Index(text, "zipfian") < strings.Index(text, "uniform") }
-	text, _ := shortRun(runs + "--theta 0.9")
-	stored, _ := shortRun(runs + "--theta 0.9 --format json")
+	text, _ := shortRun(runs + "--distribution uniform,zipfian --theta 0.9")
+	stored, _ := shortRun(runs + "--distribution uniform,zipfian --theta 0.9 --format json")
 	report, _, _ := command(nil, stored, "report", "-")
 	byDefault, _ := shortRun(runs)
 	if !zipfianFirst(text) || !zipfianFirst(report) || zipfianFirst(stored) || zipfianFirst(byDefault) {
@@ -30,19 +30,6 @@ func TestAGivenSkewComesFirst(t *testing.T) {
 	}
 	if n := longestBar("(theta 0.9)"); n == 0 || n != longestBar("uniform keys") {
 		t.Errorf("want a full bar in each configuration:\n%s", text)
-	}
-}
-
-func TestALongCommandSaysHowToSkipUniformKeys(t *testing.T) {
-	for flags, want := range map[string]bool{
-		"--theta 0.9 --clients peak": true, "--theta 0.9 --seed 1..5": true, "--theta 0.9 --duration 60s": true,
-		"--theta 0.9": false, "--clients peak": false, "--theta 0.9 --clients peak --mix b": false,
-		"--theta 0.9 --clients peak --distribution uniform,zipfian": false,
-	} {
-		// This metric is refused before any run starts.
-		if _, notes, _ := command(nil, "", strings.Fields("run --metric recovery "+flags)...); strings.Contains(notes, "skip them with --distribution zipfian") != want {
-			t.Errorf("%s: want a note: %v, got %q", flags, want, notes)
-		}
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -93,33 +92,11 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 		}
 		noteOtherReadings(env, s.command, merged.Provenance().Ambiguities)
 		noteLostPercent(env, metric.Threshold, merged.Texts("subject-to")...)
-		noteUniformKeys(env, s.command, merged, runs)
 		if s.command.Flags().Changed(protofile.Flag) {
 			noteUnusedFiles(env, runs)
 		}
 	}
 	return merged, runs, nil
-}
-
-// noteUniformKeys says how to skip the uniform keys that run beside a given skew, unless they take only seconds.
-func noteUniformKeys(env *environment, c *cobra.Command, s *spec.Spec, runs []spec.Run) {
-	const manyRequests, longDuration = 20_000, 30 * time.Second
-	if s.Texts("theta") == nil || s.Provenance().Rows.Set("distribution") || c.Flags().Changed("print-spec") {
-		return
-	}
-	long := c.Name() != "run" || anyEnabled(c, "until") || hasPeaks(runs)
-	var requests int
-	var duration time.Duration
-	for i := range runs {
-		if r := &runs[i]; r.Get("distribution") == "uniform" && !s.GivenFor(r, "distribution") {
-			requests += r.Requests
-			duration += r.Duration
-			if long || requests >= manyRequests || duration >= longDuration {
-				env.note("uniform keys also run; skip them with --distribution zipfian")
-				return
-			}
-		}
-	}
 }
 
 // load merges the spec file or the link with the flags, which take precedence.

@@ -13,7 +13,7 @@ func TestSweepOfParameterWithoutEffect(t *testing.T) {
 	for _, c := range []struct{ flags, values, reason string }{
 		{"--mix=c " + timeouts, "1ms 10ms", readOnly},
 		{"--mix=a,c " + timeouts, "1ms 1ms 10ms 10ms", "this workload"},
-		{"--protocol=cockroach --param=pipelining=true,false", "true false", "one-phase=true; it needs one-phase=false"},
+		{"--protocol=cockroach --param=one-phase=true --param=pipelining=true,false", "true false", "one-phase=true; it needs one-phase=false"},
 		{"--protocol=2pl --read=1 --param=detect=interval --param=detect-interval=1ms,10ms", "1ms 10ms", readOnly},
 	} {
 		swept := c.flags[strings.LastIndex(c.flags, "--param=")+len("--param="):]

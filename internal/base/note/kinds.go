@@ -72,18 +72,9 @@ var (
 
 // Notes on settings.
 var (
-	// BackoffCapped has the mean latency for adaptive backoff. For exponential backoff, it has the first backoff, and
-	// as its count the first retry that the limit shortens, or 1 if it starts at the limit.
+	// BackoffCapped has the mean latency as its duration. Up to version 0.11, it also described exponential backoff.
 	BackoffCapped = define("backoff-capped", Remark, func(a fields) message.Message {
-		limit := message.SettingValue("backoff-max", units.Duration(a.Limit))
-		switch a.Count {
-		case 0:
-			return message.Sprintf("adaptive backoff is capped: the mean latency of %s exceeds %v", rounded(a.Duration), limit)
-		case 1:
-			return message.Sprintf("exponential backoff cannot grow, because it starts at %v", limit)
-		default:
-			return message.Sprintf("exponential backoff is capped: it starts at %s, and retry %d would exceed %v", units.Duration(a.Duration), a.Count, limit)
-		}
+		return message.Sprintf("adaptive backoff is capped: the mean latency of %s exceeds %v", rounded(a.Duration), message.SettingValue("backoff-max", units.Duration(a.Limit)))
 	})
 	FixedSetting = define("fixed-setting", ProtocolRemark, func(a fields) message.Message {
 		return message.Sprintf("%s always runs with %v", a.Protocol, a.settingValue())

@@ -133,7 +133,7 @@ func (s *Set) DerivedDefault(name string) bool {
 	}
 	regional := slices.Contains([]string{"network", "clients", "shards", "machines", "replicas"}, name) &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Regions == "" })
-	return (name == "requests" || name == "warmup" || name == "extend" || regional) &&
+	return (slices.Contains([]string{"requests", "warmup", "extend", "backoff-max", "admission-order"}, name) || regional) &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || r.Settings().WasGiven(name) })
 }
 

@@ -65,48 +65,12 @@ func shortBackoff(s *Settings) (args note.Args, short bool) {
 	return args, true
 }
 
-// noteCappedBackoff says so if backoff-max has kept the backoff from following its policy.
+// noteCappedBackoff says so if backoff-max has kept an adaptive backoff from following the mean latency.
 func (r *run) noteCappedBackoff() {
-	s, res := &r.Settings, r.result
-	mean := time.Duration(res.Latency.MeanNS)
-	switch {
-	case res.AbortedAttempts == 0:
-	case s.Retry == client.RetryAdaptive && s.BackoffMax < units.ThreeDigits(mean):
+	s, mean := &r.Settings, time.Duration(r.result.Latency.MeanNS)
+	if r.result.AbortedAttempts > 0 && s.Retry == client.RetryAdaptive && s.BackoffMax < units.ThreeDigits(mean) {
 		r.note(note.BackoffCapped, note.Args{Duration: mean, Limit: s.BackoffMax})
-	case s.Retry == client.RetryExponential:
-		if retry := r.firstCappedRetry(); retry > 0 {
-			r.note(note.BackoffCapped, note.Args{Count: retry, Duration: s.Backoff, Limit: s.BackoffMax})
-		}
 	}
-}
-
-// firstCappedRetry returns the number of the first retry whose exponential backoff the cap shortens, or 1 if the backoff
-// starts at the cap. It returns 0 if no request got that far, or if the cap is no surprise: the user chose it, or left
-// the backoff as it is by default.
-func (r *run) firstCappedRetry() uint64 {
-	s, res := &r.Settings, r.result
-	changed := func(setting string) bool { return slices.Contains(s.Changed, setting) }
-	factor := s.Policies.Backoff.Factor
-	switch {
-	case factor <= 1 || s.Backoff == 0 || s.MaxAttempts == 1:
-		return 0
-	case s.Backoff >= s.BackoffMax:
-		return 1
-	case changed("backoff-max") || !changed("backoff") && !changed("backoff-factor"):
-		return 0
-	}
-	attempts := res.Attempts.Max // of the committed requests
-	if res.GivenUp > 0 && !result.HasDeadlines(res) {
-		attempts = max(attempts, int64(s.MaxAttempts))
-	}
-	wait := float64(s.Backoff)
-	for retry := int64(1); retry < attempts; retry++ {
-		if wait > float64(s.BackoffMax) {
-			return uint64(retry)
-		}
-		wait = float64(wait * factor)
-	}
-	return 0
 }
 
 // oneDigit formats d, rounded to one significant digit.

@@ -42,27 +42,6 @@ func TestCappedBackoff(t *testing.T) {
 	expect(t, "", capped, func(r *run) { r.result.AbortedAttempts = 0 })
 }
 
-func TestCappedExponentialBackoff(t *testing.T) {
-	// The backoffs are 30, 60 and 120 ms, so the cap first matters before the fourth attempt.
-	capped := threshold(t, "starts at 30ms, and retry 3 would exceed --backoff-max 100ms", 3, 4, func(r *run, attempts int64) {
-		r.Settings.Backoff, r.Settings.Changed = 30*ms, []string{"backoff"}
-		r.Settings.Policies.Backoff.Factor = 2
-		r.result.AbortedAttempts, r.result.Attempts.Max = 3, attempts
-	})
-	expect(t, "", capped, func(r *run) { r.Settings.Changed = nil })
-	expect(t, "", capped, func(r *run) { r.Settings.Changed = []string{"backoff", "backoff-max"} })
-	expect(t, "", capped, func(r *run) { r.Settings.Retry = client.RetryFixed })
-	threshold(t, "retry 3", 0, 1, func(r *run, givenUp uint64) {
-		capped(r)
-		r.Settings.MaxAttempts, r.result.Attempts.Max, r.result.GivenUp = 4, 1, givenUp
-	})
-	flat := threshold(t, "cannot grow, because it starts at --backoff-max 100ms", 99*ms, 100*ms, func(r *run, first time.Duration) {
-		capped(r)
-		r.Settings.Backoff, r.result.Attempts.Max = first, 2
-	})
-	expect(t, "", flat, func(r *run) { r.Settings.Policies.Backoff.Factor = 1 })
-}
-
 func TestLateRetries(t *testing.T) {
 	// The backoffs add up to 200 ms, a fifth of the window. With 50 aborts, each is 0.4 of the mean latency.
 	late := threshold(t, "use --retry immediate without --backoff", 51, 50, func(r *run, aborts uint64) {

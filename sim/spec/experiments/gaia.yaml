@@ -30,6 +30,7 @@ param:
   epoch: 5ms
 
 regions: eight-regions
+backoff-max: 100ms
 nodes: 32
 shards: 32
 replicas: 5 # of calvin's log; the other logs stay on the four nodes of their region

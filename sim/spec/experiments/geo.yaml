@@ -22,6 +22,7 @@ workload-param:
   multi-home: [0, 0.1, 0.25, 0.5, 1]
 
 regions: eight-regions
+backoff-max: 100ms
 shards: 16
 nodes: 16
 clients: 80

@@ -1,0 +1,143 @@
+package spec
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"interleave/internal/base/semver"
+	"interleave/internal/base/settingtable"
+	"interleave/internal/base/units"
+	"interleave/internal/kernel/rng"
+)
+
+// This file has the defaults that follow from what a spec gives. If only one value of a setting gives another its effect,
+// that value is the default, unless it would weaken a guarantee.
+
+// impliedDistribution returns the first key distribution that has all the given parameters of distributions, such as
+// zipfian for theta. It returns "" if none is given, or if no distribution has them all.
+func (a assignments) impliedDistribution() string {
+	var given []string
+	for _, name := range sortedKeys(distributionsWith) {
+		if a.has(workloadParamKeys([]string{name})[0]) {
+			given = append(given, name)
+		}
+	}
+	for _, c := range rng.Choosers() {
+		lacks := func(name string) bool { return !slices.Contains(distributionsWith[name], c.Name) }
+		if given != nil && !slices.ContainsFunc(given, lacks) {
+			return c.Name
+		}
+	}
+	return ""
+}
+
+// impliedValues has the requirements that a given setting meets by selecting a value.
+var impliedValues = map[*settingtable.Requirement]string{settingtable.ClientClocks: "clock", settingtable.TimestampOracle: "oracle"}
+
+// imply resolves the error of a setting that no run uses, by selecting the value that it requires. It reports whether
+// it could.
+func (a assignments) imply(err error) bool {
+	c, ok := errors.AsType[*conflict](err)
+	if !ok || impliedValues[c.unmet] == "" || a.has(c.unmet.Setting) || !a.has(c.overridable[0]) {
+		return false
+	}
+	a[c.unmet.Setting] = assignment{values: []string{impliedValues[c.unmet]}, source: a[c.overridable[0]].source}
+	return true
+}
+
+// implies reports whether the spec's version has the implied defaults that no formerDefault can undo.
+func (d defaults) implies() bool { return semver.Compare(d.given.version(), "0.11.0") > 0 }
+
+// coverHotSet lengthens a run of default length until its hot set moves. A sweep chooses the distribution after the length.
+func (d defaults) coverHotSet(r *Run) {
+	if r.requestsToMoveHotSet() > r.Requests && r.Duration == 0 && !d.given.has("requests") && d.implies() {
+		d.setAgain("requests", r)
+	}
+}
+
+// implyParams selects the value that a given parameter requires of another, as detect-after requires detect=wait.
+func (d defaults) implyParams(r *Run) {
+	if !d.implies() || !d.given.givesConditionalParam() {
+		return
+	}
+	for _, use := range d.given.paramUses(r) {
+		required, given := use.Requires, d.given[use.key]
+		if use.unmet == nil || required.Param == "" || use.unmet.On != required.Param || required.Above {
+			continue
+		}
+		isFormerDefault := len(given.values) == 1 && wasDefault(use.key, given.values[0])
+		if name := use.owner.prefix + required.Param; use.owner.values[name] == "" && !use.isUnremarkable(given) && !isFormerDefault {
+			use.owner.values[name] = required.Value
+		}
+	}
+}
+
+// impliedBy has the settings whose default Run.impliedDefault may change, and the settings that it reads for each.
+var impliedBy = map[string][]string{
+	backoffMaxName:     {"backoff", networkName, regionsName, "region-delay"},
+	admissionOrderName: {"priority"},
+}
+
+// mayImply reports whether the given settings can change the default of another.
+func (a assignments) mayImply(setting string) bool {
+	return slices.ContainsFunc(impliedBy[setting], a.has) || setting == "distribution" && a.impliedDistribution() != ""
+}
+
+// chooseBackoffMax sets the default limit of the backoff. That needs the network, which a sweep chooses later.
+func (d defaults) chooseBackoffMax(r *Run) {
+	if d.given.has(backoffMaxName) || r.impliedDefault(backoffMaxName) == "" {
+		return
+	}
+	d.setAgain(backoffMaxName, r)
+	switch {
+	case r.Backoff <= baseBackoffMax || !r.retryReads("backoff"):
+	case d.given["retry"].source > d.given["backoff"].source:
+		// A flag has replaced the retry policy of a file, whose backoff is for another policy. The conflict drops it.
+		r.BackoffMax = baseBackoffMax
+	default: // The default of an earlier version may be below the first backoff.
+		r.BackoffMax = max(r.BackoffMax, r.Backoff)
+	}
+}
+
+// impliedDefault returns the default of a setting in r, or "" if it is that of the table.
+func (r *Run) impliedDefault(setting string) string {
+	switch setting {
+	case backoffMaxName:
+		if limit := r.suitableBackoffMax(); limit > baseBackoffMax {
+			return units.Duration(limit)
+		}
+	case admissionOrderName:
+		if hasQueue := r.MPL > 0 || r.Rate > 0; hasQueue && r.Priority != "" && r.Priority != noPriorities {
+			return "priority"
+		}
+	}
+	return ""
+}
+
+const backoffMaxName = "backoff-max"
+
+var baseBackoffMax, _ = time.ParseDuration(settingtable.Default(backoffMaxName))
+
+// suitableBackoffMax returns a limit that lets the backoff grow, and lets it outlast a transaction on a slow network.
+// Retries that come sooner meet the same conflict again, and under timestamp ordering they can abort each other forever.
+func (r *Run) suitableBackoffMax() (limit time.Duration) {
+	const growth, tripsPerTransaction = 10, 10
+	if !r.retryReads(backoffMaxName) {
+		return 0
+	}
+	if r.retryReads("backoff") {
+		limit = growth * min(r.Backoff, rng.LongestParam)
+	}
+	if r.Network != settingtable.Default(networkName) { // spares most runs the topology
+		if trip := delaysOf(r).roundTrip; trip > baseBackoffMax {
+			limit = max(limit, (tripsPerTransaction * trip).Round(time.Second))
+		}
+	}
+	return min(limit, rng.LongestParam)
+}
+
+// hasImplied returns the test of a formerDefault for the runs in which a setting now has an implied default.
+func hasImplied(setting string) func(assignments, *Run) bool {
+	return func(_ assignments, r *Run) bool { return r.impliedDefault(setting) != "" }
+}
