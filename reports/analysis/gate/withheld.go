@@ -128,6 +128,11 @@ func (c Claim) finding() string {
 		}
 	}
 	for _, rival := range c.Behind {
+		for _, r := range rival.Runs { // Such a rival ran another workload.
+			if _, static := note.Find(r.NoteDetails, note.HotSetStatic); static {
+				return string(note.HotSetStatic)
+			}
+		}
 		for _, x := range caveat.Of(rival) {
 			if extentOf(x) == allAnswers || x.Kind == caveat.ClientLimit && x.Critical {
 				return string(x.Kind)

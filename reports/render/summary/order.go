@@ -9,7 +9,7 @@ import (
 )
 
 // skewFirst moves the parts of a table that have uniform keys to its end, if a skew was chosen for the others. Uniform keys
-// run by default, so they are then not what was asked for. Only the runs decide this, since a report may have no spec.
+// are then only the baseline. Only the runs decide this, since a report may have no spec.
 func skewFirst[T any](parts []T, runOf func(T) *result.Result) []T {
 	if !slices.ContainsFunc(parts, func(p T) bool { return runOf(p).Settings().WasGiven("theta") }) {
 		return parts
