@@ -137,8 +137,8 @@ var allAdvice = []advice{{
 	quick: onlyLinks + "replication=none network=0s protocol=to timestamps=oracle oracle-service=1ms clients=2 requests=50",
 }, {
 	kind: note.FaultInWarmup, helped: gone(note.FaultInWarmup),
-	quick: aFault + "warmup=200ms duration=400ms",
-	more:  []string{aFault + "warmup=2s", "clients=2 distribution=uniform think=20ms fault=crash:n2@0s+1s warmup=1s"},
+	quick: aFault + "fault=pause:n3@100ms warmup=200ms duration=400ms",
+	more:  []string{aFault + "fault=pause:n3@100ms warmup=2s", "clients=2 distribution=uniform think=20ms fault=crash:n2@0s+2s warmup=1s"},
 }, {
 	kind: note.FalseTimeouts, helped: func(before, after *reports.Result) bool { return 10*falseTimeouts(after) < falseTimeouts(before) },
 	more: []string{

@@ -45,6 +45,9 @@ type run struct {
 	trace   *bufio.Writer      // nil unless Options.Trace is set
 	events  *runevent.Recorder // nil unless the caller's context has one; see runevent.NewContext
 
+	asked         *spec.Run // the spec with the number of clients that the caller gave; nil in a pilot run or a replay
+	mayAddClients bool      // the run may end with errFewClients
+
 	loop      *event.Loop
 	net       *netsim.Net
 	zones     *zones.Layout

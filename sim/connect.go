@@ -31,6 +31,11 @@ func (r *run) connect() {
 		plan: planOf(s, r.workload), loop: r.loop, driver: &r.driver, window: &r.window, stats: &r.stats,
 		clients: r.clients, collector: r.collector, uncontended: r.uncontended,
 	}
+	// Under admission control, a long wait does not show that the clients are too few.
+	if r.mayAddClients && s.MPL == 0 && !s.Changes("admission-order") {
+		r.stats.uncontended = r.uncontended
+		r.length.clientCheck = uint64(roundsBeforeClientCheck * s.Clients)
+	}
 	r.faults.spec, r.faults.driver, r.faults.cluster, r.faults.logs = s, &r.driver, r.cluster, r.repl
 	r.faults.outages = outages{
 		loop: r.loop, collector: r.collector, uncontended: r.slowestUncontended, retryTime: 2*r.faults.timeouts.RPC + s.BackoffMax,

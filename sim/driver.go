@@ -22,6 +22,7 @@ const (
 	stopPileUp                   // the messages of attempts that have timed out take too much memory
 	stopOnlyAbandoned            // likewise for requests that have missed their deadlines, while none has finished
 	stopZeroTimeLoop             // events keep firing without advancing time
+	stopFewClients               // an open loop starts again with more clients
 	stopInterrupted              // the caller interrupted the run
 )
 

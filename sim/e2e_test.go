@@ -202,12 +202,12 @@ func TestTimeIsAccountedFor(t *testing.T) {
 	}
 }
 
-// A crash that is planned for after the end of the run gets a note.
+// A crash that is planned for after the end of a finite workload gets a note.
 func TestLateCrashIsNoted(t *testing.T) {
-	for crash, late := range map[string]bool{"n1@1h": true, "n1@30ms+1s": false} {
-		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "requests=100", "crash="+crash)[0])
+	for crash, late := range map[string]bool{"n1@1m": true, "n1@10ms+1s": false} {
+		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "per-client=5", "crash="+crash)[0])
 		mustBeOK(t, r)
-		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "crash:n1@1h did not start: it was scheduled 1h after"); said != late {
+		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "crash:n1@1m did not start: it was scheduled 1m after"); said != late {
 			t.Errorf("crash=%s: notes %q", crash, r.Notes)
 		}
 	}

@@ -38,8 +38,8 @@ func TestEquivalentPlansHaveOneDigest(t *testing.T) {
 
 func TestFaultNotes(t *testing.T) {
 	for plan, want := range map[string]string{
-		"pause:n1@2s":                    "pause:n1@2s did not start",
-		"slow-disk:n1@50ms+1ms":          "started during the warm-up",
+		"pause:n1@2s version=0.11.0":     "pause:n1@2s did not start",
+		"slow-disk:n1@50ms warmup=100ms": "started during the warm-up",
 		"partition:leader0/n1@200ms+1ms": "had no effect: both sides were n1",
 		"clock-jump=-500ms:n2@200ms":     "the clock of n2 jumped back by 500ms, but leases are safe only below 500ms",
 		"clock-jump=-499ms:n2@200ms":     "",

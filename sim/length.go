@@ -29,7 +29,12 @@ type runLength struct {
 
 	step  steady.Step
 	timer event.HandlerID
+
+	clientCheck uint64 // the number of ended requests at which to test for too few clients next, or 0
 }
+
+// roundsBeforeClientCheck is the number of requests per client after which conflicts have had time to show.
+const roundsBeforeClientCheck = 8
 
 func planOf(s *spec.Run, workload txnproto.Workload) steady.Plan {
 	p := spec.PlanOf(s)
@@ -57,6 +62,12 @@ func (l *runLength) planWarmup() {
 
 // requestEnded is called after each request, with the number of requests ended so far.
 func (l *runLength) requestEnded(ended uint64) {
+	if ended == l.clientCheck {
+		l.clientCheck += ended / 4
+		if l.stats.needsMoreClients() {
+			l.driver.end(stopFewClients)
+		}
+	}
 	if l.window.open {
 		ended -= l.window.endedBefore
 	}

@@ -130,14 +130,17 @@ func (r *run) finish() error {
 	if err := checkModel(r.repl); err != nil {
 		return err
 	}
-	now := r.loop.Now()
+	if r.driver.stop == stopFewClients {
+		return errFewClients
+	}
+	now, open := r.loop.Now(), r.clients.Open()
 	if r.opt.Timeline != nil {
+		r.opt.Timeline.Unfinished(open, now)
 		r.opt.Timeline.Stop(now)
 	}
 	if r.events.On() {
 		r.events.Stop()
 	}
-	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
 	control := r.cluster.Control()
 	r.measure(now, open, waiting, &control)

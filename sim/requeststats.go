@@ -21,6 +21,11 @@ type requestStats struct {
 
 	steady.Totals           // except Ended, which the clients count
 	responseSquared float64 // the sum of the squares of the response times, in seconds
+
+	uncontended []time.Duration // mean latency with a single client, indexed by class; nil unless the run may add clients
+	// admission is the sum of the waits for a client or for admission, and alone that of the uncontended latencies of the
+	// requests that started. Both are in seconds.
+	admission, alone float64
 }
 
 // arrived is called for each arrival that is not rejected.
@@ -61,6 +66,10 @@ func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.Blocking += r.Blocked.Seconds()
 	s.Restarts += r.Restarting.Seconds()
 	s.Queueing += (r.Parts[wire.PartAdmission] + r.Parts[wire.PartCPUQueue] + r.Parts[wire.PartDataDisk]).Seconds()
+	s.admission += r.Parts[wire.PartAdmission].Seconds()
+	if s.uncontended != nil && r.Attempts > 0 {
+		s.alone += s.uncontended[r.Class].Seconds()
+	}
 	s.window.byClass[r.Class]++
 	s.responseSquared += float64(response * response)
 	if l := s.window.ledger; l != nil && r.Client >= 0 {

@@ -58,9 +58,17 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 		return nil, err
 	}
 	defer process.BeginRun(estimate.Bytes)()
-	result, err := runOn(ctx, s, opt, needsLibrary(&s, &opt))
+	if s.AddsClients() {
+		return runAddingClients(ctx, s, opt)
+	}
+	return runUnder(ctx, s, opt, load{clients: s.Clients})
+}
+
+// runUnder executes a validated spec under a load, on the quorum model if that is allowed and exact.
+func runUnder(ctx context.Context, s spec.Run, opt Options, l load) (*reports.Result, error) {
+	result, err := runOn(ctx, s, opt, l, needsLibrary(&s, &opt))
 	if errors.Is(err, errInexactModel) && opt.canRepeat() {
-		if result, err = runOn(ctx, s, opt, true); result != nil && s.Replication != "raft" {
+		if result, err = runOn(ctx, s, opt, l, true); result != nil && s.Replication != "raft" {
 			result.AddNotes(note.ModelInexact.Note())
 		}
 	}
@@ -68,9 +76,11 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 }
 
 // runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
-func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
-	began := time.Now()
+func runOn(ctx context.Context, s spec.Run, opt Options, l load, library bool) (*reports.Result, error) {
+	began, asked := time.Now(), s
+	s.Clients = l.clients
 	r := &run{ctx: ctx, spec: s.Timetable().Start, timetable: newTimetable(s), opt: opt, library: library, events: runevent.FromContext(ctx)}
+	r.asked, r.mayAddClients = &asked, l.mayGrow
 	if err := r.measureUncontended(); err != nil {
 		return nil, err
 	}
@@ -171,7 +181,10 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *result.Wall {
 
 // describe records the spec, the command line, the fixed settings, the version and the execution mode.
 func (r *run) describe() error {
-	given := &r.timetable.given
+	given := cmp.Or(r.asked, &r.timetable.given)
+	if used := r.timetable.given.Clients; used > given.Clients {
+		r.result.ClientsUsed = used
+	}
 	text, err := json.Marshal(given)
 	if err != nil {
 		return fmt.Errorf("spec: %w", err)

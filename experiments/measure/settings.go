@@ -45,7 +45,7 @@ var (
 		classes ycsb-file clients pipeline priority think retry backoff backoff-max jitter max-attempts fresh-keys timer-slack
 		shards replicas machines replication commit placement leaders followers client-zones network fsync log-batch
 		rpcs-in-flight gc-interval failure-detection election-timeout lease requests duration warmup extend start-spread seed
-		starvation-after starvation-rule starvation-attempts history rate max-open mpl mpl-keep deadline fault
+		starvation-after starvation-rule starvation-attempts history rate add-clients max-open mpl mpl-keep deadline fault
 		admission-order backoff-factor attempt-timeout`)
 	// modelCosts describe hardware, of which the cluster has its own.
 	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth
@@ -101,6 +101,9 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 	const defaultWindow = DefaultDuration - DefaultDuration/warmupDivisor
 	duration, firstSurge := DefaultDuration, surge.Forever
 	for i := range runs {
+		if runs[i].AddsClients() { // The prediction must have the clients of the real run.
+			err = errors.Join(err, s.Set("add-clients", "false"))
+		}
 		duration = max(duration, runs[i].Duration) // The default of simulate run covers the surges and the recovery.
 		plan, _ := runs[i].FaultPlan()             // check has validated it.
 		for _, f := range plan {
@@ -208,6 +211,9 @@ func check(s *spec.Spec, run *spec.Run) error {
 	}
 	if s.GivenFor(run, "extend") && (run.ExtendsWarmup() || run.ExtendsRequests()) {
 		return refuse("extend", run.Get("extend"), "a real run has a fixed length", "none")
+	}
+	if s.GivenFor(run, "add-clients") && run.AddsClients() {
+		return refuse("add-clients", "true", "a real run has a fixed number of clients", "false")
 	}
 	return cmp.Or(checkProtocol(run), checkLoad(run), checkArrivals(run), checkCluster(run), checkOthers(run))
 }

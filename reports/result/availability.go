@@ -37,6 +37,9 @@ type Availability struct {
 	// Baseline is the number of completed transactions per second before the first fault. It is 0 if that period is too
 	// short to determine the degraded time and the time to recover.
 	Baseline float64 `json:"baseline_throughput"`
+	// Drop is the largest share of the baseline throughput that was lost during a fault, or after the last, if that exceeds
+	// the run's noise. It is set since version 0.12.
+	Drop float64 `json:"throughput_drop,omitempty"`
 	// Backlog is the verdict on an open loop, since version 0.9. Its degraded time and its time to recover then refer to
 	// the backlog, the latency and the lost requests instead of throughput.
 	Backlog     *Backlog     `json:"backlog,omitempty"`
@@ -163,6 +166,15 @@ func WithLosses(results []*Result) []*Result {
 
 // FaultFreeThroughput returns the throughput of the same run without faults, or 0 if WithLosses has found none.
 func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
+
+// SignificantDrop returns Drop or, if the run alone shows none, a clear loss against the same run without faults.
+func (a *Availability) SignificantDrop() float64 {
+	const clearLoss = 0.1
+	if a.Drop == 0 && a.ThroughputLost != nil && *a.ThroughputLost >= clearLoss {
+		return *a.ThroughputLost
+	}
+	return a.Drop
+}
 
 // FaultLasts reports whether a fault was in effect up to the given time after the start of the clients.
 func (a *Availability) FaultLasts(until time.Duration) bool {

@@ -33,6 +33,7 @@ var fieldHelp = map[string]string{
 	"conditional_settings": "with the spec key conditional: the settings and parameters that follow from the swept ones; since version 0.8",
 	"auto_seeds":           "true if the experiment had automatic seeds, so that its tests are sequential; since version 0.11",
 	"measured":             "for a run on real servers: their name and version, and the injected network delay",
+	"clients_used":         "the number of clients, if an open loop raised it above the default in spec",
 	"peak":                 "for --clients peak: the load that the search chose, what limits it, and the curve that it measured",
 	"fixed_settings":       "settings that the protocol fixes, if it is a system; spec omits them",
 	"raft_model":           "true if the exact model executed this raft run in place of hashicorp/raft",

@@ -73,6 +73,8 @@ type Result struct {
 	Measured *Measurement `json:"measured,omitempty"`
 	// Peak is nil unless a search chose the number of clients.
 	Peak *Peak `json:"peak,omitempty"`
+	// ClientsUsed is the number of clients of an open loop, if the run raised it above that in Spec. Otherwise it is 0.
+	ClientsUsed int `json:"clients_used,omitempty"`
 	// FixedSettings are the settings that the protocol fixes because it models a real system. Spec omits them, so
 	// that runs are not grouped by them.
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`

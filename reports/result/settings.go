@@ -19,6 +19,7 @@ type decodedSettings struct {
 // has been replaced.
 func (r *Result) Settings() *settings.Values {
 	stored := settings.Stored{Spec: r.Spec, Command: r.Command, Fixed: r.FixedSettings, Measured: r.Measured != nil, Alignment: r.alignment}
+	stored.ClientsUsed = r.ClientsUsed
 	if r.Execution != nil {
 		stored.Unused = r.Execution.Unused
 	}

@@ -21,6 +21,7 @@ type Life struct {
 	over        bool
 	abandonedAt time.Duration // the age at which the request was abandoned, or 0
 	newest      txnproto.RequestID
+	arrival     *event.Time // nil until the request or the run has ended
 }
 
 // key returns the display name of a key.
@@ -49,9 +50,25 @@ func (l *Life) Keep(a *Attempt) {
 
 // requestEnded implements requestKeeper.
 func (l *Life) requestEnded(r client.RequestRecord) {
+	l.requestUnfinished(r)
 	if r.Request == l.Request && r.Reason == clienthook.DeadlineAbort {
 		l.abandonedAt, l.over = r.End.Sub(r.Arrival), len(l.Own) > 0
 	}
+}
+
+// requestUnfinished implements unfinishedKeeper.
+func (l *Life) requestUnfinished(r client.RequestRecord) {
+	if r.Request == l.Request {
+		l.arrival = new(r.Arrival)
+	}
+}
+
+// Queued returns the time from the arrival of the request to its first attempt. REQUIRES: the request began.
+func (l *Life) Queued() time.Duration {
+	if l.arrival == nil {
+		return 0
+	}
+	return l.begin().Sub(*l.arrival)
 }
 
 // Abandoned reports whether the request was abandoned at its deadline, possibly before its first attempt.

@@ -117,8 +117,13 @@ func (l *Life) summary(s layout.Styler) []string {
 	case last.Ending == Aborted:
 		text = s.Bad("given up")
 	}
+	total := l.Queued() + l.lasted()
+	lasted := short(total)
+	if l.Queued() > 0 {
+		lasted += ", of which it waited " + short(l.Queued()) + " for admission"
+	}
 	if len(l.Own) == 1 {
-		return []string{fmt.Sprintf("%s after 1 attempt (%v) in %s", text, last.Txn, short(l.lasted()))}
+		return []string{fmt.Sprintf("%s after 1 attempt (%v) in %s", text, last.Txn, lasted)}
 	}
 	var waited, lost time.Duration
 	paused := l.lasted()
@@ -131,10 +136,10 @@ func (l *Life) summary(s layout.Styler) []string {
 		}
 	}
 	share := func(d time.Duration) string {
-		return fmt.Sprintf("%.0f%%", 100*float64(d)/float64(max(l.lasted(), 1)))
+		return fmt.Sprintf("%.0f%%", 100*float64(d)/float64(max(total, 1)))
 	}
 	return []string{
-		fmt.Sprintf("%s after %d attempts (the last is %v) in %s", text, len(l.Own), last.Txn, short(l.lasted())),
+		fmt.Sprintf("%s after %d attempts (the last is %v) in %s", text, len(l.Own), last.Txn, lasted),
 		fmt.Sprintf("time: backoff %s, blocked %s, wasted work %s", share(paused), share(waited), share(lost)),
 	}
 }

@@ -25,6 +25,12 @@ type requestKeeper interface {
 	requestEnded(client.RequestRecord)
 }
 
+// unfinishedKeeper is a Keeper that also needs to know which requests are open when the run ends.
+type unfinishedKeeper interface {
+	// requestUnfinished is like requestEnded. The record has only the request, its class, its attempts and its lifetime.
+	requestUnfinished(client.RequestRecord)
+}
+
 // Recorder assembles attempts from the events that clients and nodes report. It is fed from the event
 // loop in order of virtual time:
 //
@@ -69,6 +75,16 @@ func (r *Recorder) RequestEnded(e *client.RequestRecord) {
 	}
 	if r.buffered != nil {
 		r.buffered[e.Client] = slices.DeleteFunc(r.buffered[e.Client], func(id txnproto.RequestID) bool { return id == e.Request })
+	}
+}
+
+// Unfinished records the requests that are open when the run ends.
+func (r *Recorder) Unfinished(open []client.OpenRequest, now event.Time) {
+	if k, ok := r.keeper.(unfinishedKeeper); ok {
+		for i := range open {
+			o := &open[i]
+			k.requestUnfinished(client.RequestRecord{Request: o.Request, Class: o.Class, Attempts: o.Attempt, Arrival: r.since(o.Arrival), End: r.since(now)})
+		}
 	}
 }
 

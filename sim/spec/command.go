@@ -147,7 +147,8 @@ func (c *commandLine) writeLength() {
 	if keepsRequests && atDefault(requests) {
 		c.writeFlag("requests", requests.get(r))
 	}
-	if r.canExtend(extendWarmup) && !r.ExtendsWarmup() && atDefault(warmup) {
+	keepsWarmup := r.canExtend(extendWarmup) && !r.ExtendsWarmup() || r.warmupBefore([]string{r.Fault}, r.Warmup) < r.Warmup
+	if keepsWarmup && atDefault(warmup) {
 		c.writeFlag("warmup", warmup.get(r))
 	}
 }

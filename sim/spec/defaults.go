@@ -84,6 +84,10 @@ func (d defaults) values(f *Field, r *Run) []string {
 			return []string{v}
 		}
 	}
+	if f.Name == "warmup" { // All plans of a sweep get the same warm-up, like the same duration.
+		usual, _ := time.ParseDuration(f.defaultIn(r))
+		return []string{units.Duration(r.warmupBefore(append([]string{r.Fault}, d.given["fault"].values...), usual))}
+	}
 	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) && !d.clusterRequested() {
 		return []string{one}
 	}
@@ -124,6 +128,7 @@ func (d defaults) complete(r *Run) error {
 	d.upgrade.applySettings(r)
 	d.chooseBackoffMax(r)
 	d.coverHotSet(r)
+	d.chooseAddClients(r)
 	d.chooseExtension(r)
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
@@ -256,6 +261,8 @@ func (f *Field) commonDefaultIn(r *Run) string {
 		if w := scaledWarmup(r.Clients, r.Rate, r.Duration); w > 0 {
 			return units.Duration(w)
 		}
+	case addClientsName:
+		return strconv.FormatBool(r.Rate > 0 && r.hasDefaultClients())
 	case starvationRuleName:
 		return r.defaultStarvationRule()
 	case "clock-skew":

@@ -165,3 +165,61 @@ func (d defaults) faultPlanDuration(r *Run) string {
 	slowest := delaysOf(r).timeouts(longest("election-timeout"), r.Lease, longest("rpc-timeout"))
 	return units.Duration(min(end+slowest.Recovery(), rng.LongestParam))
 }
+
+// faultTimes returns when the faults of r have taken effect and healed, and when it has had time to recover from them.
+func (r *Run) faultTimes() (over, recovered time.Duration) {
+	const longestAwaited = time.Minute // A longer fault counts as one that does not heal.
+	plan, _ := r.FaultPlan()           // Validate reports an error
+	if len(plan) == 0 {
+		return 0, 0
+	}
+	timeouts := r.Timeouts()
+	for _, f := range plan {
+		end := f.At
+		if f.Duration <= longestAwaited {
+			end += f.Duration
+		}
+		over, recovered = max(over, end, f.At+timeouts.Election), max(recovered, end+timeouts.Recovery())
+	}
+	return over, min(recovered+drainTime(plan), r.MaxVirtualTime-1)
+}
+
+// warmupBefore returns a default warm-up that ends before the faults of r and of the given plans.
+func (r *Run) warmupBefore(plans []string, usual time.Duration) time.Duration {
+	first := usual
+	crashes, _ := r.crashPlan() // an error is reported with the run's validation
+	for _, c := range crashes {
+		first = min(first, c.At)
+	}
+	for _, text := range plans {
+		plan, _ := fault.Parse(text) // the parser has validated it
+		for _, f := range plan {
+			first = min(first, f.At)
+		}
+	}
+	if first < usual {
+		return first / 2 // The window also gets some time without faults.
+	}
+	return usual
+}
+
+// checkFaultsMeasured rejects a length that leaves a fault of r outside the measurement window. A fault that never heals, or
+// that is in effect from the start, is a condition of the run, so a given warm-up may include its onset.
+func (r *Run) checkFaultsMeasured() error {
+	plan, _ := r.FaultPlan() // The run is valid.
+	for _, f := range plan {
+		isCondition := f.Duration == 0 || f.At == 0 && f.Duration > r.Warmup
+		_, recovered := r.faultTimes()
+		switch {
+		case r.HasPhases() && f.At >= r.Duration:
+			return conflictf([]string{phasesName, "fault", "crash"}, "they end after %s, before the fault %s: want a longer last phase, or an earlier fault", units.Duration(r.Duration), f)
+		case r.Duration > 0 && f.At >= r.Duration:
+			return conflictf([]string{"duration", "fault", "crash"}, "%s ends the run before the fault %s: want %s, or no duration", units.Duration(r.Duration), f, units.Duration(recovered))
+		case f.At >= r.MaxVirtualTime:
+			return conflictf([]string{"max-virtual-time", "fault", "crash"}, "%s ends the run before the fault %s: want a longer limit, or an earlier fault", units.Duration(r.MaxVirtualTime), f)
+		case f.At < r.Warmup && !isCondition:
+			return conflictf([]string{"warmup", "fault", "crash"}, "%s includes the fault %s, which would not be measured: want at most %s, or leave it out", units.Duration(r.Warmup), f, units.Duration(f.At))
+		}
+	}
+	return nil
+}

@@ -64,15 +64,15 @@ func TestFaultSettingsAreRefused(t *testing.T) {
 func TestLengthOfRunsWithFaults(t *testing.T) {
 	const pause = "fault=pause:n1@1s+2s "
 	for settings, want := range map[string]string{ // duration, requests, extend
-		"fault=none replication=quorum":    " 2000 both\n",
-		"crash=n1@1s+2s":                   " 2000 none\n",
-		pause:                              "8s  none\n",
-		pause + "clients=400":              "8s  none\n",
-		pause + "crash=n2@10s":             "15s  none\n",
-		pause + "warmup=20s":               "25s  none\n",
-		pause + "duration=2s":              "2s  none\n",
-		pause + "per-client=2":             " 48 none\n",
-		pause + "fault=none requests=2000": " 2000 none\n 2000 none\n",
+		"fault=none replication=quorum":                    " 2000 both\n",
+		"crash=n1@1s+2s":                                   " 2000 none\n",
+		pause:                                              "8s  none\n",
+		pause + "clients=400":                              "8s  none\n",
+		pause + "crash=n2@10s":                             "15s  none\n",
+		"fault=pause:n1@0s warmup=20s":                     "25s  none\n",
+		pause + "duration=2s":                              "2s  none\n",
+		pause + "per-client=2":                             " 48 none\n",
+		pause + "fault=none requests=2000":                 " 2000 none\n 2000 none\n",
 		pause + "fault=none fault=loss:all@4s,crash:n1@2s": "9s  none\n9s  none\n9s  none\n",
 		pause + "fault=none election-timeout=100ms,2s":     "12s  none\n12s  none\n12s  none\n12s  none\n", // each timeout has a baseline
 	} {
@@ -120,6 +120,32 @@ func TestRunsWithoutPlanOmitItsSettings(t *testing.T) {
 	for _, name := range []string{`"fault"`, "--fault", "timeout", "lease"} {
 		if text := string(stored) + r.Command(); strings.Contains(text, name) {
 			t.Errorf("%s is in %s", name, text)
+		}
+	}
+}
+
+func TestLengthsIncludeTheFaults(t *testing.T) {
+	for settings, want := range map[string]time.Duration{
+		"crash=n1@10ms+1s":                     5 * time.Millisecond,
+		"fault=none fault=pause:n1@10ms+1s":    5 * time.Millisecond,
+		"fault=pause:n1@1s+1s":                 100 * time.Millisecond,
+		"fault=pause:n1@1s+1s clients=1000":    500 * time.Millisecond,
+		"fault=slow-disk:n1@0s warmup=100ms":   100 * time.Millisecond,
+		"crash=n1@2s duration=1s version=0.11": 100 * time.Millisecond,
+	} {
+		for _, r := range mustExpandSweep(t, settings) {
+			if r.Warmup != want {
+				t.Errorf("%s: warm-up of %v, want %v", settings, r.Warmup, want)
+			}
+		}
+	}
+	for settings, want := range map[string]string{
+		"crash=n1@2s+2s duration=1s":         "duration: 1s ends the run before the fault crash:n1@2s+2s: want 9s, or no duration",
+		"fault=pause:n1@10ms+1s warmup=50ms": "warmup: 50ms includes the fault pause:n1@10ms+1s, which would not be measured: want at most 10ms",
+		"crash=n1@2h":                        "max-virtual-time: 1h ends the run before the fault",
+	} {
+		if _, err := expandSweep(settings); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %s", settings, err, want)
 		}
 	}
 }

@@ -200,8 +200,7 @@ func (v *validator) checkPhases() error {
 		}
 	}
 	start := r.atStart()
-	whole := validator{run: &start, protocol: v.protocol}
-	return whole.checkClockRange()
+	return start.CheckClockRange()
 }
 
 func checkPhaseLoad(r *Run, p *period) error {

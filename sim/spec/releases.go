@@ -137,6 +137,7 @@ var releases = []release{{
 		}},
 		{backoffMaxName, "100ms", hasImplied(backoffMaxName)},
 		{admissionOrderName, "fifo", hasImplied(admissionOrderName)},
+		{addClientsName, "false", nil},
 	},
 }, {
 	version: "0.12.0",

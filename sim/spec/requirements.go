@@ -106,6 +106,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	},
 	settingtable.NoDetection: func(r *Run) bool { return !r.DetectsFailures() },
 
+	settingtable.DefaultClients:  (*Run).hasDefaultClients,
 	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
 	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
 	settingtable.AutomaticWarmup: (*Run).ExtendsWarmup,

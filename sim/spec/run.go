@@ -42,6 +42,8 @@ type Run struct {
 	MPL       int      // maximum requests admitted concurrently; 0 means unlimited
 	KeepPlace bool     // a request holds its MPL slot during retry backoff
 
+	AddClients bool // open loop: Clients is a minimum; see AddsClients
+
 	AdmissionOrder string // the admission policy; "" means fifo
 
 	phases phaseList // see Phases; the setting phases of Set changes them

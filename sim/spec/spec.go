@@ -226,6 +226,10 @@ func (s *Spec) validate(runs []Run) error {
 		if err := validateRun(&runs[i], &s.workloads); err != nil {
 			return err
 		}
+		// Earlier releases accepted such lengths, and their specs must still open.
+		if err := runs[i].checkFaultsMeasured(); err != nil && s.given.version() == currentRelease() {
+			return err
+		}
 	}
 	return nil
 }

@@ -273,6 +273,7 @@ func clientFields() []Field {
 			Name: "rate", Group: groupClients, Max: 1e9, load: true,
 			Help: "open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop",
 		}, func(r *Run) *float64 { return &r.Rate }),
+		addClientsField(),
 		intField(Field{
 			Name: "max-open", Group: groupClients, Min: 1, Max: maxClients, load: true,
 			Help: "maximum outstanding requests; further arrivals are rejected and counted",
@@ -473,7 +474,7 @@ func faultFields() []Field {
 func measureFields() []Field {
 	requests := intField(Field{
 		Name: "requests", Group: groupMeasure, Min: 1, Max: maxCount,
-		Help: fmt.Sprintf("requests to measure after the warm-up; the default is raised to %d per client, and then adapts to the run", requestsPerClient),
+		Help: fmt.Sprintf("requests to measure after the warm-up; the default is raised to %d per client, and then adapts to the run; a run goes on until it has covered its faults", requestsPerClient),
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
@@ -499,7 +500,7 @@ func measureFields() []Field {
 		length,
 		durationField(Field{
 			Name: "warmup", Group: groupMeasure,
-			Help: fmt.Sprintf("virtual time before measurement starts; the default is raised to %v times the clients if there are over %d, and then adapts to the run", warmupPerClient, baseClients),
+			Help: fmt.Sprintf("virtual time before measurement starts; the default is raised to %v times the clients if there are over %d, then adapts to the run, and ends before the first fault", warmupPerClient, baseClients),
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		positiveDurationField(Field{
 			Name: "start-spread", Group: groupMeasure,

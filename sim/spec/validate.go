@@ -28,7 +28,7 @@ func (r *Run) Validate() error { return validateRun(r, &workloadCache{}) }
 func validateRun(r *Run, cache *workloadCache) error {
 	v := validator{run: r}
 	v.protocol, _ = txnproto.ProtocolNamed(r.Protocol)
-	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, v.checkClockRange} {
+	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, r.CheckClockRange} {
 		if err := check(); err != nil {
 			return err
 		}
@@ -112,10 +112,9 @@ func (v *validator) checkFaults() error {
 	return delaysOf(v.run).check(v.run.Timeouts())
 }
 
-// checkClockRange checks that timestamps from clocks cannot overflow during the run.
-func (v *validator) checkClockRange() error {
-	r, p := v.run, v.protocol
-	if p == nil || r.Timestamps != client.FromClock || p.Draws == 0 {
+// CheckClockRange checks that timestamps from clocks cannot overflow during the run.
+func (r *Run) CheckClockRange() error {
+	if p, ok := txnproto.ProtocolNamed(r.Protocol); !ok || r.Timestamps != client.FromClock || p.Draws == 0 {
 		return nil
 	}
 	if span := r.MaxVirtualTime + ElectionBound + 2*r.ClockSkew; span > client.LongestClocked(r.Clients) {

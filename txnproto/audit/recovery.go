@@ -45,6 +45,9 @@ type Recovery struct {
 	// is significantly below the baseline.
 	Final       float64
 	LastingLoss bool
+
+	// Loss is the largest share of the baseline that was lost during a fault, or after the last. It is 0 unless it is significant.
+	Loss float64
 }
 
 // Recovery finds the drops in throughput: periods below RecoveredShare of the baseline, whose loss
@@ -58,7 +61,8 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 	if c.count(before) < minBaseline || before.Length() < ownStall {
 		return Recovery{}
 	}
-	r, dispersion := Recovery{Baseline: c.rate(before)}, c.dispersion(run, d, outages)
+	r, noise := Recovery{Baseline: c.rate(before)}, c.dispersion(run, d, outages)
+	dispersion := max(1, noise) // at least that of a Poisson process
 	low := c.lowerBound(before, dispersion, len(s.requests))
 	if final := (Interval{d.last(outages), run.To}); c.count(final) >= minBaseline {
 		r.Final = c.rate(final)
@@ -66,6 +70,7 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 		r.LastingLoss = final.Length() >= aftermath && r.Final+margin < float64(LastingShare*low)
 		low = max(low, min(r.Baseline, r.Final-margin)) // a return to the baseline confirms it
 	}
+	r.Loss = c.largestLoss(&r, before, d.Faults, noise)
 	drops := func(rate float64, stall time.Duration) []Interval {
 		all := c.drops(after, rate, max(float64(dropThreshold*dispersion), float64(rate*stall.Seconds())))
 		all = slices.DeleteFunc(all, func(i Interval) bool {
@@ -92,6 +97,28 @@ func (s *Service) Recovery(run Interval, d Disruptions, outages []Interval) Reco
 		}
 	}
 	return r
+}
+
+// largestLoss returns Recovery.Loss. Under contention a run starts faster than it goes on, so a loss must also be
+// significant against the second half of the baseline, and against the throughput after the faults.
+func (s *series) largestLoss(r *Recovery, before Interval, faults []Fault, dispersion float64) (loss float64) {
+	normal := min(r.Baseline, s.rate(Interval{before.From.Add(before.Length() / 2), before.To}))
+	if r.LastingLoss {
+		loss = 1 - r.Final/r.Baseline
+	} else if r.Final > 0 {
+		normal = min(normal, r.Final)
+	}
+	for _, f := range faults {
+		if f.Length() < minDrop {
+			continue
+		}
+		rate := s.rate(f.Interval)
+		own, ofBaseline := marginOfError(rate, f.Interval, dispersion), marginOfError(normal, before, dispersion)
+		if normal-rate > math.Sqrt(float64(own*own)+float64(ofBaseline*ofBaseline)) {
+			loss = max(loss, 1-rate/r.Baseline)
+		}
+	}
+	return loss
 }
 
 // agree compares the total length of the drops with that of the certain ones.
@@ -163,7 +190,7 @@ func (s *series) drops(period Interval, rate, threshold float64) (drops []Interv
 
 // dispersion estimates the run's noise as the index of dispersion of its completions: the variance
 // of a long period's count over its mean. It takes a quartile of the differences between adjacent
-// batches, which a few changes of level do not affect. It is at least 1, that of a Poisson process.
+// batches, which a few changes of level do not affect.
 func (s *series) dispersion(run Interval, d Disruptions, outages []Interval) float64 {
 	const batches, upperQuartileOfChiSquared = 32, 1.323
 	length := run.Length() / batches
@@ -181,7 +208,7 @@ func (s *series) dispersion(run Interval, d Disruptions, outages []Interval) flo
 		return 1
 	}
 	slices.Sort(samples)
-	return max(1, samples[len(samples)*3/4]/upperQuartileOfChiSquared)
+	return samples[len(samples)*3/4] / upperQuartileOfChiSquared
 }
 
 // lowerBound bounds the throughput that would have followed the baseline without faults. Under

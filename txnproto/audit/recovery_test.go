@@ -111,3 +111,16 @@ func TestInitialTransientIsNoBaseline(t *testing.T) {
 		}
 	}
 }
+
+// A drop that stays above RecoveredShare has no time to recover, but it has a size.
+func TestShallowDrop(t *testing.T) {
+	for step, want := range map[int]float64{3: 0, 4: 0.25} {
+		s, faults := newScript(), slow(1200, 3600)
+		s.steady(0, 0, 0, 1200, 3)
+		s.steady(0, 0, 1200, 3600, step)
+		s.steady(0, 0, 3600, 6000, 3)
+		if got := s.Recovery(Interval{0, ms(6000)}, faults, nil); got.Time != 0 || math.Abs(got.Loss-want) > 0.01 {
+			t.Errorf("%+v, want a loss of %v", got, want)
+		}
+	}
+}

@@ -3,7 +3,6 @@ package webexperiment
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/note"
-	"interleave/internal/kernel/event"
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
@@ -87,62 +85,12 @@ func (v *victim) findRequest(ctx context.Context, run spec.Run) (txnproto.Reques
 	if err != nil {
 		return 0, err
 	}
-	s := &slowestOfClass{class: slices.Index(workload.Classes(), v.Class), from: event.Time(v.Warmup), open: map[txnproto.ClientID]openRequest{}}
+	s := &timeline.Worst{From: v.Warmup, OfClass: new(txnproto.ClassID(slices.Index(workload.Classes(), v.Class)))}
 	if _, err := replay(ctx, run, s); err != nil {
 		return 0, err
 	}
-	s.finish()
-	if s.request == 0 {
+	if s.Request() == 0 {
 		return 0, errors.New("the starved requests never left the queue, so they have no attempts")
 	}
-	return s.request, nil
+	return s.Request(), nil
 }
-
-// slowestOfClass is a timeline.Keeper. Unlike timeline.Worst, it judges by time instead of attempts, because a request
-// can starve in a single wait.
-type slowestOfClass struct {
-	class    int
-	from, to event.Time // the end of the warm-up, and of the last attempt
-	open     map[txnproto.ClientID]openRequest
-	request  txnproto.RequestID
-	lasted   time.Duration
-}
-
-// openRequest is a request of the class whose latest attempt was aborted.
-type openRequest struct {
-	id    txnproto.RequestID
-	began event.Time
-}
-
-// Keep implements timeline.Keeper.
-func (s *slowestOfClass) Keep(a *timeline.Attempt) {
-	s.to = max(s.to, a.End)
-	r := s.open[a.Client]
-	delete(s.open, a.Client)
-	if int(a.Class) != s.class {
-		return
-	}
-	if r.id != a.Request {
-		r = openRequest{a.Request, a.Begin}
-	}
-	s.consider(r, a.End)
-	if a.Lost() {
-		s.open[a.Client] = r
-	}
-}
-
-// finish considers the requests that were backing off when the run ended.
-func (s *slowestOfClass) finish() {
-	for _, client := range slices.Sorted(maps.Keys(s.open)) {
-		s.consider(s.open[client], s.to)
-	}
-}
-
-func (s *slowestOfClass) consider(r openRequest, end event.Time) {
-	if lasted := end.Sub(r.began); end >= s.from && lasted > s.lasted {
-		s.request, s.lasted = r.id, lasted
-	}
-}
-
-// Enough implements timeline.Keeper.
-func (*slowestOfClass) Enough(_, _ event.Time) bool { return false }

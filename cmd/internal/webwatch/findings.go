@@ -70,7 +70,7 @@ func starvationByClass(r *result.Result) Finding {
 	return Finding{Title: "Starved", Text: strings.Join(items, ", "), Example: worstRequest(r)}
 }
 
-// worstRequest returns the starved request that simulate run --follow worst shows, or 0 if there is none.
+// worstRequest returns a request of the class that starves most, or 0 if there is none.
 func worstRequest(r *result.Result) txnproto.RequestID {
 	victims := timelines.Victims(r)
 	if victims == nil {

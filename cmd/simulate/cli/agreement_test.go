@@ -254,7 +254,6 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 	const impatient = "begin;\nset local lock_timeout = '10ms';\nupdate seat set sold = sold + 1 where id = 1;\n\\sleep 20 ms\ncommit;\n"
 	const cutOff = "run --protocol 2pl --distribution uniform --fault partition:clients/nodes@1s --duration 4s "
 	for _, c := range []struct{ line, words, met, missed string }{
-		{"run --protocol 2pl,occ --distribution uniform --clients 4 --fault crash:n1@5s --requests 300", "use --duration 10s without --requests", "failed = 0", "outages < 1"},
 		{sql + saved(t, "impatient.sql", impatient), "errors ended 96% of the requests", "failed > 95%", "p99 < 50ms"},
 		{sql + saved(t, "declines.sql", "begin;\nselect sold from seat;\n\\sleep 20 ms\nrollback;\n"), "no commits", "failed = 0", "rolled_back = 0"},
 		{skewed + "--protocol occ --max-attempts 3", "gave up", "p50 < 1s", "p99 < 1s"},

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/internal/kernel/event"
 	"interleave/nodes/runevent"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/analysis/runset"
 	"interleave/reports/render/followed"
 	"interleave/reports/render/runtext"
 	"interleave/reports/timeline"
@@ -114,6 +115,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 	run, number := runs[0], request.number
 	var candidates []*reports.Result // the results that the run was chosen from
 	var worst *reports.Result
+	var unstarted string
 	if request.worst {
 		var err error
 		candidates, err = sw.executor.runJobs(ctx, pool.NewJobs(runs))
@@ -123,15 +125,19 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 		if err != nil {
 			return err
 		}
-		var class string
-		worst, class = worstRun(candidates)
+		worst = worstRun(candidates)
 		if run = runs[slices.Index(candidates, worst)]; worst.Peak != nil {
 			if run, err = spec.StoredRun(worst.Spec, worst.Version); err != nil {
 				return err
 			}
 		}
-		if number, err = worstRequest(ctx, sw.executor, run, worst, class); err != nil {
+		slowest := &timeline.Worst{From: time.Duration(worst.WarmupNS)}
+		if _, err := sw.executor.replay(ctx, run, slowest); err != nil {
 			return err
+		}
+		number = slowest.Request()
+		if waited := slowest.Unstarted(); waited > 0 {
+			unstarted = fmt.Sprintf("a request waited %s and never started; this is the slowest that did start\n", units.Time(int64(waited)))
 		}
 	}
 	if request.txn > 0 {
@@ -173,7 +179,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 	}
 	var text layout.Styled
 	err = life.WriteText(&text, title, sw.output.details)
-	sw.env.show(text.String() + report.DoubtText())
+	sw.env.show(unstarted + text.String() + report.DoubtText())
 	return err
 }
 
@@ -227,24 +233,13 @@ func requestOf(ctx context.Context, e *executor, run spec.Run, txn txnproto.TxnI
 	return 0, badf("follow: transaction %v did not start in this run: want one up to %v", txn, f.newest)
 }
 
-// worstRequest returns the most starved request of a run or, if none starved, the slowest one. Among those that the
-// result lists, it prefers a request of the given class.
-func worstRequest(ctx context.Context, e *executor, run spec.Run, result *reports.Result, class string) (txnproto.RequestID, error) {
-	if s := runset.WorstRequest(result, class); s.Attempts > 0 {
-		return txnproto.RequestID(s.Request), nil
-	}
-	w := &timeline.Worst{From: time.Duration(result.WarmupNS)}
-	_, err := e.replay(ctx, run, w)
-	return w.Request(), err
-}
-
-// worstRun returns the run and the class whose starvation the summary names as the worst. If it names none, as with
+// worstRun returns the run whose starvation the summary names as the worst. If it names none, as with
 // faults, the starved share of all requests decides, and then the maximum latency.
-func worstRun(results []*reports.Result) (r *reports.Result, class string) {
+func worstRun(results []*reports.Result) *reports.Result {
 	if victim, in := rank.Arrange(rank.ByThroughput, results).WorstStarvation(); in != nil {
-		return victim.Run, victim.Class
+		return victim.Run
 	}
 	return slices.MaxFunc(results, func(x, y *reports.Result) int {
 		return cmp.Or(cmp.Compare(x.Starved, y.Starved), cmp.Compare(x.Latency.MaxNS, y.Latency.MaxNS))
-	}), ""
+	})
 }

@@ -68,6 +68,7 @@ type ending struct {
 func (r *Recorder) Judge(a *result.Availability, now event.Time, o Observations) {
 	r.advance(now)
 	r.samples = append(r.samples, r.now)
+	a.Drop = o.Throughput.Loss
 	if o.ClosedLoop {
 		a.Verdict, a.Reason = verdict(r.closedLoop(a, o))
 	} else {

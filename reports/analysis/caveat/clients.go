@@ -12,15 +12,11 @@ import (
 	"interleave/txnproto/engine/wire"
 )
 
-// noticeableWait is the share of latency from which the wait for a client counts. It is small because few requests bear
-// all of that wait, so that it raises the tail of the latency long before the mean.
-const noticeableWait = 0.02
-
 // Contended is the Detail of a ClientLimit that more clients may not remove, because they would conflict more.
 const Contended = "contended"
 
-// clientLimit finds out whether the arrivals of an open loop wait for a client, in all zones or in some. That does not
-// count if something else holds the clients up: an outage, an admission limit, a saturated resource, or conflicts that
+// clientLimit finds out whether the arrivals of an open loop wait for one of a given number of clients, in all zones or in
+// some. That does not count if something else holds the clients up: an outage, an admission limit, a saturated resource, or conflicts that
 // keep the protocol from sustaining the load.
 func (s Side) clientLimit() List {
 	first := s.Runs[0]
@@ -29,7 +25,7 @@ func (s Side) clientLimit() List {
 		rate = max(rate, first.Phases[i].Rate)
 	}
 	heldUp := func(r *result.Result) bool { return r.Faulted() || runset.Bottlenecked(r) }
-	if rate == 0 || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
+	if rate == 0 || first.Settings().AddsClients || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
 		return nil
 	}
 	groups := []string{""}
@@ -39,7 +35,7 @@ func (s Side) clientLimit() List {
 	worst, longest, everywhere := Caveat{}, 0.0, true
 	for _, group := range groups {
 		waited, service := s.admissionWait(group)
-		if waited < noticeableWait {
+		if waited < runset.NoticeableWait {
 			everywhere = false
 		} else if service >= longest {
 			worst, longest = Caveat{Kind: ClientLimit, Group: group, Value: waited, Clients: clients}, service

@@ -18,3 +18,12 @@ func BusiestCPU(r *result.Result) (busiest *result.Station) {
 	}
 	return busiest
 }
+
+// ClientRange returns the lowest and the highest number of clients that the runs used.
+func ClientRange(runs []*result.Result) (lowest, highest int) {
+	lowest = runs[0].Settings().Clients
+	for _, r := range runs {
+		lowest, highest = min(lowest, r.Settings().Clients), max(highest, r.Settings().Clients)
+	}
+	return lowest, highest
+}

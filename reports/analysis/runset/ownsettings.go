@@ -49,7 +49,7 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
 	case setting == "followers" || setting == "loss-recovery" || setting == "retransmit-timeout": // only some networks use them
 		return s.variesOnlyWhereUnused(row)
-	case setting == "shorten" || setting == "stopping-rule": // only runs with certain lengths and loads use them
+	case setting == "shorten" || setting == "add-clients" || setting == "stopping-rule": // only runs with certain lengths and loads use them
 		return s.variesOnlyWhereUnused(row)
 	case setting == "collapse-guard": // only pooled runs and some protocols use it
 		return !splits(setting, append(row.RequiredSettings(), "protocol"), s.Results)

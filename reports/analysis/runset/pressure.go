@@ -58,3 +58,7 @@ func DeadlockLimit(r *result.Result, k *result.Class) int {
 	}
 	return min(max(2, int(running/4)), 8)
 }
+
+// NoticeableWait is the share of latency from which the wait for a client counts. It is small because few requests bear
+// all of that wait, so that it raises the tail of the latency long before the mean.
+const NoticeableWait = 0.02

@@ -23,6 +23,8 @@ type Stored struct {
 	Unused   []string          // those of settingtable.ListedIfUnused that had no effect
 	Measured bool              // the run was on real servers
 
+	ClientsUsed int // the number to which an open loop raised its clients, or 0
+
 	AtPeak      bool // a search chose PeakClients, under the condition SubjectTo
 	PeakClients int
 	SubjectTo   string
@@ -51,6 +53,7 @@ func Decode(s Stored) *Values {
 	v.alignment = s.Alignment
 	v.readSpec(s)
 	v.parse()
+	v.Clients = max(v.Clients, s.ClientsUsed)
 	if s.AtPeak {
 		v.Clients = s.PeakClients
 	}
@@ -71,6 +74,7 @@ func (v *Values) parse() {
 	v.SQL, v.Schema, v.SQLFiles = t["sql"], t["schema"], t["sql-files"]
 
 	v.Clients, _ = strconv.Atoi(t["clients"])
+	v.AddsClients = t["add-clients"] == "true"
 	v.SubjectTo = t["subject-to"]
 	v.StoredProcedures = t["logic"] == "node"
 	v.BuffersWrites = t["write-path"] == "buffered"

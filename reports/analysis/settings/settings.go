@@ -32,7 +32,8 @@ type Values struct {
 	Theta                           *float64 // nil if the distribution has no such parameter
 	SQL, Schema, SQLFiles           string
 
-	Clients          int // at peak load, the number that the search chose
+	Clients          int // at peak load or with AddsClients, the number that was used
+	AddsClients      bool
 	SubjectTo        string
 	StoredProcedures bool // logic is node
 	BuffersWrites    bool // write-path is buffered

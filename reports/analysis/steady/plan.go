@@ -22,6 +22,9 @@ type Plan struct {
 	Precision                float64       // 0 unless the run ends once its throughput is known this precisely
 	StartSpread              time.Duration // the time in which the clients of a closed loop start
 
+	// A window that has its requests before FaultsOver goes on until Recovered. Both are 0 in a run without faults.
+	FaultsOver, Recovered time.Duration
+
 	Seed        uint64
 	CanExtend   bool // the run could be given automatic lengths
 	OrdersLocks bool // all locks of a transaction are requested at once and in a global order, so they cannot thrash

@@ -70,6 +70,8 @@ func (p *Plan) checkWindow(step Step, s *Snapshot) Step {
 	// A run beyond its usual limits must also become precise. Otherwise it would end as soon as it passed the other tests by chance.
 	step.raised = helps && (step.raised || !enough && p.windowExhausted(&step, n, s.Work, s.Elapsed))
 	switch {
+	case s.Elapsed < p.FaultsOver:
+		return Step{Phase: Measuring, At: p.Recovered, closing: true}
 	case !p.ExtendsRequests, p.fixesLengths(), p.cannotCatchUp(s):
 		step.Phase = Done
 	case s.shortWarmup() && p.ExtendsWarmup && !p.warmupExhausted(s, helps): // slow requests appeared only in the window

@@ -23,6 +23,7 @@ type Step struct {
 	// The remaining fields are what the rule remembers.
 
 	opening    bool   // the window opens at the next check
+	closing    bool   // the window ends at the next check
 	workBefore uint64 // Totals.Work when the window opened
 	raised     bool   // the window may exceed its usual limits
 }
@@ -50,6 +51,9 @@ func (p *Plan) Due(step *Step, n, work uint64, elapsed time.Duration) bool {
 
 // AtTime returns the step that follows the check at step.At. It is a pure function.
 func (p *Plan) AtTime(step Step, s *Snapshot) Step {
+	if step.closing {
+		return Step{Phase: Done}
+	}
 	if step.Phase != WarmingUp {
 		return p.checkPrecision(step, s)
 	}
@@ -83,7 +87,7 @@ const firstPrecisionCheck = 100 * time.Millisecond
 func (p *Plan) checkPrecision(step Step, s *Snapshot) Step {
 	// With a fixed warm-up, the window has no minimum length and only the precision decides.
 	long := !p.ExtendsWarmup || s.Window.Length/windowAges >= s.MeanAge
-	if long && s.Window.Precise(p.Precision) {
+	if long && s.Elapsed >= p.Recovered && s.Window.Precise(p.Precision) {
 		step.Phase = Done
 	} else {
 		step.Phase, step.At = Measuring, s.Elapsed+s.Window.Length/2

@@ -65,8 +65,8 @@ type runTables struct{ *runtext.Writer }
 
 func (t runTables) summary() string {
 	heads := []string{"throughput (txn/s)", prose.CIHead, "abort rate", "p50 latency", "p99 latency", "max attempts", "starved", "fairness", "observed isolation", "digest"}
-	peaks := t.HasPeak()
-	if peaks {
+	choseClients := t.HasPeak() || slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.ClientsUsed > 0 })
+	if choseClients {
 		heads = slices.Insert(heads, 0, "load (clients)")
 	}
 	g := t.Table(heads...)
@@ -80,7 +80,7 @@ func (t runTables) summary() string {
 			half = "±" + units.Rate(r.Confidence.Throughput.Half)
 		}
 		cells := t.QualifiedLabel(r)
-		if peaks {
+		if choseClients {
 			cells = append(cells, runset.Clients(r))
 		}
 		cells = append(cells, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),

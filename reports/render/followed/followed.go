@@ -18,6 +18,7 @@ type Request struct {
 	Command  string             `json:"command"` // repeats the run
 	Request  txnproto.RequestID `json:"request"`
 	Client   txnproto.ClientID  `json:"client"`
+	Queued   time.Duration      `json:"queued_ns,omitempty"` // from its arrival to its first attempt
 	Attempts []Attempt          `json:"attempts"`
 	// Truncated says that the request had too many events, so that later attempts may lack their doubts.
 	Truncated bool `json:"truncated,omitempty"`
@@ -83,7 +84,7 @@ var endings = [...]string{
 // New describes the request of life in the run of a command. events is empty for a run without faults.
 // REQUIRES: the request began.
 func New(command string, life *timeline.Life, events *runevent.Recording) *Request {
-	r := &Request{Command: command, Request: life.Request, Client: life.Own[0].Client, Truncated: events.LimitReached}
+	r := &Request{Command: command, Request: life.Request, Client: life.Own[0].Client, Queued: life.Queued(), Truncated: events.LimitReached}
 	keyName := life.KeyName
 	if keyName == nil {
 		keyName = func(k txnproto.Key) string { return fmt.Sprint("key ", k) }

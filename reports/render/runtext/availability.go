@@ -61,7 +61,7 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	case n == 0, m.Name == UnavailableTime.Name && !slices.ContainsFunc(runs, (*result.Result).HadFailures):
 		return "–", ""
 	case mean == 0 && m.Name == TimeToRecover.Name:
-		return "no drop", units.Exact(0)
+		return dropCell(runs), units.Exact(0)
 	case mean == 0 && m.Name == UnavailableTime.Name:
 		var resolution int64 // shorter outages are indistinguishable from normal gaps
 		for _, r := range runs {
@@ -72,6 +72,20 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 		return "< " + units.Time(resolution), units.Exact(0)
 	}
 	return m.format(mean), units.Exact(mean)
+}
+
+// dropCell gives the mean size of the drops in runs that never fell far enough to have a time to recover.
+func dropCell(runs []*result.Result) string {
+	var drops []float64
+	for _, r := range runs {
+		if r.Faulted() && r.Availability.SignificantDrop() > 0 {
+			drops = append(drops, r.Availability.SignificantDrop())
+		}
+	}
+	if drops == nil {
+		return "no drop"
+	}
+	return units.Share(stats.Mean95(drops).Mean) + " drop"
 }
 
 // verdictCell formats the state in which some of a number of seeds ended, as in "4 of 5 collapsed".

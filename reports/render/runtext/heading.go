@@ -158,6 +158,8 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 				text = value
 			case "run-length":
 				continue // it follows from the number of seeds, and their intervals show its effect
+			case "add-clients":
+				continue // it follows from whether the number of clients is given
 			case "failure-detection":
 				if slices.ContainsFunc(w.Results, (*result.Result).Faulted) {
 					continue // it is the default of a plan's baseline

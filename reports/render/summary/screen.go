@@ -64,8 +64,10 @@ func (s *screen) settingsLine(elsewhere ...string) string {
 	}
 	if n := get("clients"); n == result.PeakLoad {
 		parts = append(parts, strings.TrimSuffix("peak load with "+get("subject-to"), " with "))
+	} else if lowest, highest := runset.ClientRange(s.Results); n != "" && lowest < highest {
+		parts = append(parts, fmt.Sprintf("%d to %d clients", lowest, highest))
 	} else if n != "" {
-		parts = append(parts, prose.Counted(n, "client"))
+		parts = append(parts, prose.Counted(runset.Clients(s.Results[0]), "client"))
 	}
 	network := s.runs.SharedNetwork()
 	if strings.ContainsAny(network, "0123456789") { // a latency, not the name of a network

@@ -63,6 +63,7 @@ var settingRules = map[string]rule{
 	"replication":       excluded("only raft models faults; see faultFreeRules"),
 	"initial-leaders":   excluded("only elected leaders can be compared with hashicorp/raft"),
 	"regions":           excluded("only changes defaults; drawHomes enables home regions"),
+	"add-clients":       excluded("only chooses the number of clients"),
 	"failure-detection": excluded("every case with faults has it"),
 	"crash":             excluded("the fault plan has the crashes"),
 	"warmup":            excluded("faults start at once"),

@@ -72,7 +72,7 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	} else if queued >= 0.5 && r.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/4 && !r.result.Faulted() {
 		limited := r.Settings.MPL > 0 && r.Settings.MPL < r.Settings.Clients
 		add(limited, note.AdmissionSaturated.Note())
-		add(!limited && r.Settings.Rate > 0, note.ClientsSaturated.With(r.busyZone()))
+		add(!limited && r.Settings.Rate > 0 && !r.result.Settings().AddsClients, note.ClientsSaturated.With(r.busyZone()))
 	}
 	return notes
 }

@@ -1,0 +1,142 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"interleave/nodes/runevent"
+	"interleave/reports"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/steady"
+	"interleave/reports/result"
+	"interleave/sim/internal/footprint"
+	"interleave/sim/spec"
+	"interleave/txnproto/engine/wire"
+)
+
+// This file chooses the number of clients of an open loop that leaves it open. The run starts again with twice as many for
+// as long as their number is its bottleneck, so its events are those of the run with the final number given.
+//
+// If requests wait for a client while the cluster is nearly idle, more clients are certain to help, and the run is cut short. Otherwise
+// the clients may act as admission control, so the run finishes, and a run with more replaces it only if that does better.
+
+// errFewClients cuts short a run that is certain to need more clients.
+var errFewClients = errors.New("the run needs more clients")
+
+// load is the number of clients with which a run is executed.
+type load struct {
+	clients int
+	mayGrow bool // the run may end with errFewClients
+}
+
+// runAddingClients is Run for a spec that AddsClients.
+func runAddingClients(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
+	hasOutputs := !opt.canRepeat() || opt.History != nil || opt.Final != nil || opt.Checked != nil || s.DataDir != "" || runevent.FromContext(ctx) != nil
+	if !hasOutputs {
+		return searchClients(ctx, s, opt)
+	}
+	silent := s
+	silent.DataDir = ""
+	found, err := searchClients(runevent.NewContext(ctx, nil), silent, Options{Progress: opt.Progress, RaftModel: true, plantBug: opt.plantBug})
+	if err != nil {
+		return found, err
+	}
+	return runUnder(ctx, s, opt, load{clients: found.Settings().Clients})
+}
+
+// searchClients returns the result with the last number of clients that was an improvement.
+func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.Result, err error) {
+	clients := s.Clients
+	zones, _ := s.Zones() // Run has validated them.
+	for len(zones.ClientZones(clients)) < len(zones.ClientZones(zones.Cycle())) && canDouble(s, clients) {
+		clients *= 2
+	}
+	for ; ; clients *= 2 {
+		mayGrow := canDouble(s, clients)
+		next, err := runUnder(ctx, s, opt, load{clients, mayGrow})
+		switch {
+		case errors.Is(err, errFewClients):
+			continue
+		case err != nil:
+			return next, err
+		case best != nil && !improves(next, best):
+			return best, nil
+		case !mayGrow || !mayLackClients(next):
+			return next, nil
+		}
+		best = next
+	}
+}
+
+// canDouble reports whether s could use twice the given number of clients.
+func canDouble(s spec.Run, clients int) bool {
+	s.Clients = 2 * clients
+	estimate := footprint.Of(&s)
+	return clients < s.MaxOpen && estimate.Check() == nil && s.CheckClockRange() == nil
+}
+
+// mayLackClients reports whether arrivals waited for a client, and nothing else is known to have held them up.
+func mayLackClients(r *reports.Result) bool {
+	waits := func(k result.Class) bool { return k.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait }
+	waitsInPhase := func(p result.Phase) bool { return waits(p.Class) }
+	queued := r.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait ||
+		slices.ContainsFunc(r.ZoneClasses(), waits) || slices.ContainsFunc(r.Phases, waitsInPhase)
+	if !queued || r.Verdict.Failed() {
+		return false
+	}
+	if a := r.Availability; a != nil && a.UnavailableNS > 0 && a.Verdict == result.Recovered {
+		return false // An outage occupies any number of clients.
+	}
+	// Overload is certain if the rate exceeds the completion rate divided by the pressure. Far from that limit, more
+	// clients still raise the throughput that the run reports.
+	const farFromLimit, atLimit = 0.5, 0.95
+	p := pressure(r)
+	if !steady.Of(r).Sustained() {
+		return p < farFromLimit || steady.CompletionRate(r) >= float64(p*r.Settings().Rate)
+	}
+	return p < atLimit
+}
+
+// pressure returns the highest of the shares that grow at least in proportion to throughput, and that cannot exceed 1: the
+// utilizations of the stations and of the admission limit, the abort ratio, and the share of time that attempts are blocked.
+func pressure(r *reports.Result) float64 {
+	backoff := r.Breakdown.Share(wire.PartBackoff)
+	running := 1 - r.Breakdown.Share(wire.PartAdmission) - backoff
+	blocked := runset.ConflictShare(r) - backoff - r.Breakdown.Share(wire.PartLostAttempts)
+	p := max(runset.HighestUtilization(r), r.AbortRatio, blocked/running)
+	if mpl := r.Settings().MPL; mpl > 0 { // by Little's law
+		p = max(p, r.Throughput*running*float64(r.Latency.MeanNS)/1e9/float64(mpl))
+	}
+	return p
+}
+
+// improves reports whether a run with more clients should replace one with fewer. It does if it fails a check, so that
+// the failure is reported.
+func improves(more, fewer *reports.Result) bool {
+	const noise = 1.05
+	if more.Verdict.Failed() {
+		return !more.Verdict.NoProgress() && more.Verdict != result.VerdictVirtualTimeBound
+	}
+	switch sustained := steady.Of(more).Sustained(); {
+	case sustained != steady.Of(fewer).Sustained():
+		return sustained
+	case sustained && float64(noise*more.Throughput) > fewer.Throughput:
+		return more.Latency.MeanNS < fewer.Latency.MeanNS
+	default:
+		return more.Throughput > float64(noise*fewer.Throughput)
+	}
+}
+
+// needsMoreClients reports whether the requests so far have queued for a client, and were then served almost as fast as in
+// an idle cluster.
+func (s *requestStats) needsMoreClients() bool {
+	// A busy log doubles the time of a commit, which waits for the previous sync, without limiting throughput.
+	const longWait, slightSlowdown = 0.1, 2.5
+	if f := s.faults; f.plan.HasFailures() && len(f.injector.Log()) > 0 {
+		return false // A failure may have held the clients up.
+	}
+	service := s.Response - s.admission
+	return s.admission > float64(longWait*s.Response) && service < float64(slightSlowdown*s.alone) &&
+		s.Blocking+s.Restarts < float64(runset.Contended*service)
+}

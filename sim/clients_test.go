@@ -1,0 +1,64 @@
+package sim_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	steadiness "interleave/reports/analysis/steady"
+	"interleave/reports/timeline"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
+	for _, c := range []struct {
+		settings          string
+		raised, sustained bool
+	}{
+		{"distribution=uniform rate=2800 duration=1s", true, true},
+		{"distribution=uniform rate=400 network=20ms duration=5s", true, true},
+		{"distribution=uniform rate=1000 fault=surge=4:clients@500ms+500ms duration=1500ms", true, true},
+		{"distribution=uniform rate=2800 duration=1s clients=24", false, false},
+		{"distribution=uniform rate=2800 duration=1s version=0.11.0", false, false},
+		{"distribution=uniform rate=500 duration=1s", false, true},
+		{"distribution=zipfian rate=3000 duration=1s", false, false}, // conflicts are the limit
+	} {
+		settings := strings.Fields("protocol=occ replication=quorum " + c.settings)
+		r := runWith(t, settings...)
+		if mustBeOK(t, r); (r.ClientsUsed > 0) != c.raised || steadiness.Of(r).Sustained() != c.sustained {
+			t.Errorf("%s: %d clients and outcome %v, want raised %v and sustained %v", c.settings, r.Settings().Clients, r.Outcome(), c.raised, c.sustained)
+		}
+		stored, err := spec.StoredRun(r.Spec, r.Version)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// A run with an output finds its clients first, and must find the same.
+		traced, err := sim.Run(context.Background(), stored, sim.Options{Timeline: timeline.New(&timeline.Worst{})})
+		given := runWith(t, append(settings, fmt.Sprint("clients=", r.Settings().Clients))...)
+		if err != nil || traced.Digest != r.Digest || given.Digest != r.Digest {
+			t.Errorf("%s: the stored run, or that with its clients given, differs (%v)", c.settings, err)
+		}
+	}
+}
+
+func TestRequestsDoNotEndARunBeforeItsFaults(t *testing.T) {
+	for _, fault := range []string{"crash=n1@600ms+300ms", "fault=pause:n1@600ms+300ms requests=20"} {
+		r := runWith(t, strings.Fields("protocol=2pl distribution=uniform replication=raft clients=40 think=5ms election-timeout=100ms rpc-timeout=20ms "+fault)...)
+		if mustBeOK(t, r); !r.Faulted() || r.WarmupNS+r.WindowNS < int64(900*time.Millisecond) || r.Latency.MaxNS < int64(100*time.Millisecond) {
+			t.Errorf("%s: the window of %d ns misses the fault", fault, r.WindowNS)
+		}
+	}
+}
+
+func TestWorstRequestCountsFromItsArrival(t *testing.T) {
+	const settings = "protocol=2pl distribution=uniform replication=quorum clients=2 per-client=0 rate=300 requests=200 warmup=0s"
+	life := worstRequest(t, settings)
+	r := recordTimeline(t, settings, &timeline.Worst{})
+	shown := life.Queued() + life.Own[len(life.Own)-1].End.Sub(life.Own[0].Begin)
+	if life.Queued() < 100*time.Millisecond || shown < time.Duration(r.Latency.MaxNS) || !strings.Contains(life.Summary()[0], "for admission") {
+		t.Errorf("%v, want a request of at least %v", life.Summary(), time.Duration(r.Latency.MaxNS))
+	}
+}

@@ -1,0 +1,33 @@
+package spec
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+)
+
+const addClientsName = "add-clients"
+
+func addClientsField() Field {
+	return boolField(Field{
+		Name: addClientsName, Group: groupClients, single: true, load: true,
+		Help: "double the clients of an open loop while their number is its bottleneck; true by default unless that number is given",
+	}, func(r *Run) *bool { return &r.AddClients })
+}
+
+// AddsClients reports whether Clients is a minimum, which sim.Run raises while it is the bottleneck. Changing Clients
+// disables that.
+func (r *Run) AddsClients() bool { return r.AddClients && r.Rate > 0 && r.hasDefaultClients() }
+
+func (r *Run) hasDefaultClients() bool {
+	givesClients := func(p phase) bool { return p.get("clients") != "" }
+	byDefault := cmp.Or(r.regionalDefault("clients"), strconv.Itoa(baseClients))
+	return strconv.Itoa(r.Clients) == byDefault && !slices.ContainsFunc(r.phases.list, givesClients)
+}
+
+// chooseAddClients sets add-clients in a run whose load is chosen. A number that the spec gives is kept even if it equals
+// the default.
+func (d defaults) chooseAddClients(r *Run) {
+	d.setAgain(addClientsName, r)
+	r.AddClients = r.AddsClients() && (d.given.has(addClientsName) || !d.given.has("clients"))
+}
