@@ -54,7 +54,7 @@ func TestRequestsDoNotEndARunBeforeItsFaults(t *testing.T) {
 }
 
 func TestWorstRequestCountsFromItsArrival(t *testing.T) {
-	const settings = "protocol=2pl distribution=uniform replication=quorum clients=2 per-client=0 rate=300 requests=200 warmup=0s"
+	const settings = "protocol=2pl distribution=uniform replication=quorum clients=2 per-client=0 rate=3000 requests=200 warmup=0s"
 	life := worstRequest(t, settings)
 	r := recordTimeline(t, settings, &timeline.Worst{})
 	shown := life.Queued() + life.Own[len(life.Own)-1].End.Sub(life.Own[0].Begin)

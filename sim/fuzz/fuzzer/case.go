@@ -54,7 +54,7 @@ func fieldNamed(name string) (spec.Field, bool) {
 func (c Case) Run() (spec.Run, error) {
 	var length []setting
 	if _, counted := c.get("requests"); !counted {
-		length = []setting{{name: "duration", value: "1s"}} // replaced once the timeouts are known
+		length = []setting{{name: "duration", value: "1h"}} // beyond all faults; replaced once the timeouts are known
 	}
 	r, err := c.expand(length...)
 	if err != nil {
