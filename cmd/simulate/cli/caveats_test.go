@@ -167,7 +167,7 @@ func textOfFiles(t *testing.T, pattern string) (text string) {
 // run executes a command on the settings of the example.
 func (e caveatExample) run(line string) (stdout, stderr string) {
 	name, flags, _ := strings.Cut(line, " ")
-	line = fmt.Sprintf("%s --protocol %s --distribution %s --rate %d %s", name, e.sides(name, " --"), e.keys(" --%s=%v"), e.rate, flags)
+	line = fmt.Sprintf("%s --protocol %s --distribution %s --rate %d --add-clients=false %s", name, e.sides(name, " --"), e.keys(" --%s=%v"), e.rate, flags)
 	if !strings.Contains(flags, "--replication") {
 		line += " --replication quorum"
 	}
@@ -245,7 +245,7 @@ func comparedWithFlawless(format string) func(*testing.T, caveatExample) string 
 }
 
 func secondNight(t *testing.T, e caveatExample) string {
-	file := saved(t, "spec.yaml", fmt.Sprintf("{protocol: occ, distribution: %s, replication: quorum, seed: 1..3, requests: 10000, rate: %d}", e.keys(", %s: %v"), e.rate))
+	file := saved(t, "spec.yaml", fmt.Sprintf("{protocol: occ, distribution: %s, replication: quorum, seed: 1..3, requests: 10000, rate: %d, add-clients: false}", e.keys(", %s: %v"), e.rate))
 	args := []string{"nightly", "--spec", file, "--dir", filepath.Join(t.TempDir(), "nights")}
 	command(e.flawless().engine, "", args...)
 	stdout, stderr, _ := command(e.engine, "", args...)
@@ -266,7 +266,7 @@ func callView(t *testing.T, methods []webapi.Method, method string, params map[s
 }
 
 func (e caveatExample) link(subcommand string) string {
-	return fmt.Sprint("protocol=", e.sides(subcommand, "&"), "&distribution=", e.keys("&%s=%v"), "&replication=quorum&rate=", e.rate, "&deadline=", cmp.Or(e.deadline, "none"))
+	return fmt.Sprint("protocol=", e.sides(subcommand, "&"), "&distribution=", e.keys("&%s=%v"), "&replication=quorum&add-clients=false&rate=", e.rate, "&deadline=", cmp.Or(e.deadline, "none"))
 }
 
 func experimentView(subcommand string) func(*testing.T, caveatExample) string {
