@@ -44,7 +44,7 @@ func (e *experiment) readMeasurement() (err error) {
 	switch {
 	case resultsOnly:
 		return nil
-	case len(results[0].Unmeasured()) > 0:
+	case results[0].MissingRuns() > 0:
 		return unfinished
 	}
 	if err := store.ReadFit(e.dir, nil); err != nil {

@@ -44,9 +44,10 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 	if _, err := d.json.Token(); !errors.Is(err, io.EOF) {
 		return nil, errors.New("unexpected data after the results")
 	}
+	missing := d.file.missingCommands()
 	for _, run := range d.file.Runs {
 		run.commit = input.Printable(d.file.Commit)
-		run.SetUnmeasured(d.file.Unmeasured)
+		run.SetMissing(missing)
 	}
 	return d.file.Runs, nil
 }
@@ -92,6 +93,13 @@ func (d *resultDecoder) readFile() error {
 			return inField(name, d.json.Decode(&d.file.Commit))
 		case "unmeasured":
 			return inField(name, d.json.Decode(&d.file.Unmeasured))
+		case "missing":
+			return d.each('[', "missing is not a list", func() error {
+				d.file.Missing = append(d.file.Missing, "")
+				return inField(name, d.json.Decode(&d.file.Missing[len(d.file.Missing)-1]))
+			})
+		case "findings":
+			return inField(name, d.json.Decode(&d.file.Findings))
 		case "runs":
 			return d.each('[', "runs is not a list", d.readRun)
 		case "over_seeds", "crossovers": // recomputed from the runs

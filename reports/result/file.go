@@ -18,6 +18,7 @@ type File struct {
 	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
 	Limits     []LoadLimit `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
 	Unmeasured []string    `json:"unmeasured,omitempty"` // the commands of the runs that an unfinished measurement lacks; since version 0.9
+	Missing    []string    `json:"missing,omitempty"`    // the commands of the runs that an incomplete sweep lacks; since version 0.12
 	Findings   []Finding   `json:"findings,omitempty"`   // what qualifies the comparison, the most serious first; since version 0.10
 	Outcomes   []Outcome   `json:"outcomes,omitempty"`   // the outcome of each run, in the order of the runs; since version 0.10
 	Runs       []*Result   `json:"runs"`                 // one result for each run
@@ -95,11 +96,11 @@ type LoadLimit struct {
 	TooHighCommands []string `json:"too_high_commands,omitempty"`
 }
 
-// SetUnmeasured records the commands of the runs that the same measurement lacks, and calls MissOthers.
-func (r *Result) SetUnmeasured(commands []string) {
-	r.unmeasured = commands
-	r.MissOthers(len(commands))
-}
+// SetMissing records the commands of the runs that the same comparison lacks. No result of it then supports an answer.
+func (r *Result) SetMissing(commands []string) { r.missing = commands }
 
-// Unmeasured returns what SetUnmeasured or the result's file has recorded.
-func (r *Result) Unmeasured() []string { return r.unmeasured }
+// Missing returns what SetMissing or the result's file has recorded. A command is "" if the file does not have it.
+func (r *Result) Missing() []string { return r.missing }
+
+// MissingRuns returns the number of runs that the comparison lacks.
+func (r *Result) MissingRuns() int { return len(r.missing) }

@@ -2,6 +2,7 @@ package result
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -156,4 +157,19 @@ func readHotSet(r *Result) {
 	if json.Unmarshal(r.Spec, &spec) == nil && spec.HotSet == "per-client" {
 		r.deviations.OwnHotSets = true
 	}
+}
+
+// missingCommands returns the commands of the runs that a file lacks. Releases 0.10 and 0.11 give only their number, in the
+// text of a finding.
+func (f *File) missingCommands() []string {
+	if commands := slices.Concat(f.Missing, f.Unmeasured); commands != nil {
+		return commands
+	}
+	for _, finding := range f.Findings {
+		var n uint
+		if _, err := fmt.Sscanf(finding.Text, "Incomplete: %d of", &n); err == nil {
+			return make([]string, min(n, maxFileRuns))
+		}
+	}
+	return nil
 }

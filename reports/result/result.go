@@ -183,11 +183,10 @@ type Result struct {
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
 	Wall *Wall `json:"wall,omitempty"`
 
-	missing  int      // see MissOthers
 	messages Messages // see Messages
 
-	unmeasured []string           // see Unmeasured
-	alignment  settings.Alignment // see Aligned
+	missing   []string           // see Missing
+	alignment settings.Alignment // see Aligned
 
 	evidence   outcome.Evidence // see Evidence
 	deviations Deviations       // see Deviations
@@ -479,13 +478,6 @@ type Wall struct {
 // Commit returns the source revision of the program that wrote the file from which the result was read,
 // or "" if it is unknown.
 func (r *Result) Commit() string { return r.commit }
-
-// MissOthers records that n runs of the same comparison are missing. Reports then avoid statements about all runs,
-// such as "all runs passed their checks".
-func (r *Result) MissOthers(n int) { r.missing = n }
-
-// MissingRuns returns the number that was given to MissOthers.
-func (r *Result) MissingRuns() int { return r.missing }
 
 // Class returns the named transaction class, or nil.
 func (r *Result) Class(name string) *Class {

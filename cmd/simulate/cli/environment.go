@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -37,6 +38,9 @@ type environment struct {
 
 // fail makes the process exit with code 1 when the command has completed.
 func (e *environment) fail() { e.exitCode = exitFailed }
+
+// withhold makes the command exit as inconclusive, unless it fails.
+func (e *environment) withhold() { e.exitCode = cmp.Or(e.exitCode, exitInconclusive) }
 
 // failOnVerdicts calls fail if any of the runs failed a check.
 func (e *environment) failOnVerdicts(results ...*reports.Result) {

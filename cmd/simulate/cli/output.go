@@ -226,8 +226,8 @@ func (o *output) checkThresholds(results []*reports.Result) {
 	text, verdict := summary.CheckThresholds(thresholds, results, o.env.terminal.width)
 	if verdict == gate.Missed {
 		o.env.fail()
-	} else if verdict == gate.Inconclusive && o.env.exitCode == 0 {
-		o.env.exitCode = exitInconclusive
+	} else if verdict == gate.Inconclusive {
+		o.env.withhold()
 	}
 	_, _ = io.WriteString(o.env.err, input.PrintableLines(text))
 }

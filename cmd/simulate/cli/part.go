@@ -210,3 +210,20 @@ func partHeading(p search.Part, what string) string {
 }
 
 const partAdvice = "For the whole result, repeat the command without --part once all parts have ended."
+
+// commandsBeside returns the commands of the runs of a sweep that are not in a part of it.
+func commandsBeside(part, all []spec.Run) (commands []string) {
+	if len(part) == len(all) {
+		return nil
+	}
+	own := map[string]bool{}
+	for i := range part {
+		own[part[i].Command()] = true
+	}
+	for i := range all {
+		if command := all[i].Command(); !own[command] {
+			commands = append(commands, command)
+		}
+	}
+	return commands
+}

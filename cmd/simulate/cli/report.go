@@ -30,6 +30,7 @@ type reportCommand struct {
 	output output
 
 	unmeasured []string // the commands of the runs that any of the measurements lacks
+	missing    []string // those that any of the result files lacks
 }
 
 func newReportCommand(env *environment) *cobra.Command {
@@ -131,9 +132,9 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 // markMissing reports the runs that the experiments at paths lack, and records them in both forms of the results.
 func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.Result) {
 	const maxNamed = 5
-	simulated := len(store.Missing(slices.DeleteFunc(slices.Clone(paths), store.IsMeasurement), all))
-	if simulated > 0 {
-		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(simulated, "run"))
+	simulated := runset.Lacking(all, append(store.Missing(slices.DeleteFunc(slices.Clone(paths), store.IsMeasurement), all), cmd.missing...))
+	if simulated != nil {
+		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(len(simulated), "run"))
 	} else {
 		for _, path := range paths {
 			if err := store.CheckAutoSeeds(path); err != nil {
@@ -141,13 +142,7 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 			}
 		}
 	}
-	var unmeasured []string
-	for _, command := range cmd.unmeasured {
-		foundElsewhere := slices.ContainsFunc(all, func(r *reports.Result) bool { return r.Command == command })
-		if !foundElsewhere && !slices.Contains(unmeasured, command) {
-			unmeasured = append(unmeasured, command)
-		}
-	}
+	unmeasured := runset.Lacking(all, cmd.unmeasured)
 	if n := len(unmeasured); n > 0 {
 		cmd.env.notef("%s not measured; repeat the simulate measure command:", plural(n, "run"))
 		for _, command := range unmeasured[:min(n, maxNamed)] {
@@ -157,9 +152,10 @@ func (cmd *reportCommand) markMissing(paths []string, all, labelled []*reports.R
 			fmt.Fprintf(cmd.env.err, "  and %d more\n", n-maxNamed)
 		}
 	}
-	for _, r := range slices.Concat(all, labelled) {
-		r.SetUnmeasured(unmeasured)
-		r.MissOthers(simulated + len(unmeasured))
+	missing := slices.Concat(simulated, unmeasured)
+	setMissing(slices.Concat(all, labelled), missing)
+	if missing != nil {
+		cmd.env.withhold()
 	}
 }
 
@@ -184,6 +180,9 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
 				results = store.NameRows(s, results)
 			}
+		}
+		if len(results) > 0 && !slices.ContainsFunc(results, runset.IsMeasured) {
+			cmd.missing = append(cmd.missing, results[0].Missing()...)
 		}
 		results = namedrows.Renumber(all, results)
 		build := buildAt(path)

@@ -34,6 +34,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 		return unfinished
 	case unfinished != nil:
 		cmd.env.notef("%v; these are its runs so far, not its result", unfinished)
+		cmd.env.withhold()
 	case kind == store.Calibration:
 		return cmd.reportSearch(c, filepath.Join(dir, kind.ReportFile()), calibration)
 	case len(kinds) > 1 && !forRuns && o.format == formatAnswer && o.files.html == "" && o.files.figures == "":

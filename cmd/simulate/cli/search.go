@@ -36,11 +36,12 @@ type searchPlan struct {
 
 // searchResult is the report of a search, in each of its forms.
 type searchResult struct {
-	failed bool
-	text   func(env *environment, details bool) string
-	json   func(io.Writer) error
-	page   func(io.Writer) error          // nil if the search has no HTML report
-	charts func() ([]figures.File, error) // nil likewise
+	failed       bool
+	inconclusive bool // it has not shown that a condition is met
+	text         func(env *environment, details bool) string
+	json         func(io.Writer) error
+	page         func(io.Writer) error          // nil if the search has no HTML report
+	charts       func() ([]figures.File, error) // nil likewise
 	// extra is optional, and returns further files for the --out directory. It is called before json.
 	extra func(note func(string)) ([]figures.File, error)
 }
@@ -49,6 +50,8 @@ type searchResult struct {
 func (r *searchResult) show(env *environment, format outputFormat, files *reportFiles) error {
 	if r.failed {
 		env.fail()
+	} else if r.inconclusive {
+		env.withhold()
 	}
 	defer files.list(env, format)
 	filesErr := files.write(r.page, r.charts)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"interleave/experiments/autoseed"
 	"interleave/experiments/htmlreport"
@@ -20,14 +21,15 @@ import (
 
 // sweep executes the runs of one simulate run command, and publishes their results.
 type sweep struct {
-	env       *environment
-	spec      *spec.Spec
-	runs      []spec.Run // those of the spec that --part selects
-	executor  *executor
-	output    *output
-	link      linkReporter
-	svg       string // the file of --svg
-	addsSeeds bool   // runs has only the first of the automatic seeds
+	env        *environment
+	spec       *spec.Spec
+	runs       []spec.Run // those of the spec that --part selects
+	otherParts []string   // the commands of the runs that it leaves to the other parts
+	executor   *executor
+	output     *output
+	link       linkReporter
+	svg        string // the file of --svg
+	addsSeeds  bool   // runs has only the first of the automatic seeds
 	// experiment says whether to write the files of outfiles.Sweep to the --out directory once it has all the
 	// runs. It is set only if the spec alone can reproduce those runs, so not with --part or --until.
 	experiment bool
@@ -68,25 +70,20 @@ func (s *sweep) execute(ctx context.Context) ([]spec.Run, []*reports.Result, err
 func (s *sweep) compare(ctx context.Context) error {
 	runs, results, err := s.execute(ctx)
 	results = store.NameRows(s.spec, results)
-	finished := 0
 	var done []*reports.Result
-	for _, r := range results {
-		if r == nil {
-			continue
+	var unfinished []string
+	for i := range runs {
+		if i < len(results) && results[i] != nil {
+			done = append(done, results[i])
 		}
-		done = append(done, r)
-		if r.Verdict != reports.VerdictCutShort {
-			finished++
+		if i >= len(results) || results[i] == nil || results[i].Verdict == reports.VerdictCutShort {
+			unfinished = append(unfinished, runs[i].Command())
 		}
 	}
+	setMissing(done, slices.Concat(unfinished, s.otherParts))
 	incomplete := err != nil && ctx.Err() == nil
-	if incomplete {
-		for _, r := range done {
-			r.MissOthers(len(runs) - len(done))
-		}
-	}
 	total := plural(len(runs), "run")
-	err = s.publish(ctx, done, err, fmt.Sprintf("interrupted after %d of %s", finished, total), func() error {
+	err = s.publish(ctx, done, err, fmt.Sprintf("interrupted after %d of %s", len(runs)-len(unfinished), total), func() error {
 		if incomplete && s.output.format.isText() {
 			s.env.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), total))
 		}
@@ -94,9 +91,16 @@ func (s *sweep) compare(ctx context.Context) error {
 	})
 	s.noteHistoryFiles(runs, results)
 	if ctx.Err() == nil {
+		setMissing(done, unfinished) // Each part checks its own runs.
 		s.output.checkThresholds(done)
 	}
 	return err
+}
+
+func setMissing(results []*reports.Result, commands []string) {
+	for _, r := range results {
+		r.SetMissing(commands)
+	}
 }
 
 // publish writes the requested files for the results, and then calls show to print them. runErr is

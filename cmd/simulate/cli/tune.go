@@ -2,6 +2,7 @@ package cli
 
 import (
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -85,7 +86,8 @@ func planTuning(env *environment, settings *settingsFlags, options *tune.Options
 
 func tuningResult(r *tunereport.Report) *searchResult {
 	return &searchResult{
-		failed: r.Failed(),
+		failed:       r.Failed(),
+		inconclusive: slices.ContainsFunc(r.Best, func(b tunereport.Best) bool { return b.Status == tunereport.Inconclusive }),
 		text: func(env *environment, _ bool) string {
 			return tunetext.Text(r, styler, env.terminal.width, env.program.invocation)
 		},

@@ -130,6 +130,9 @@ func (cmd *runCommand) showLimits(ctx context.Context, sw *sweep) error {
 		return err
 	}
 	result := limitsResult(sw.spec, found)
+	if result.inconclusive {
+		cmd.env.withhold()
+	}
 	sw.output.limits = found.Records()
 	var written []string
 	var saveErr error
@@ -176,8 +179,9 @@ func planLimits(env *environment, settings *settingsFlags, options *limitOptions
 // limitsResult returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
 func limitsResult(s *spec.Spec, found *summary.LoadSearch) *searchResult {
 	r := &searchResult{
-		failed: slices.ContainsFunc(found.Runs, func(r *reports.Result) bool { return r.Verdict.Failed() }),
-		text:   func(env *environment, _ bool) string { return found.Text(limitsPrinter(env)) },
+		failed:       slices.ContainsFunc(found.Runs, func(r *reports.Result) bool { return r.Verdict.Failed() }),
+		inconclusive: slices.ContainsFunc(found.Limits, summary.Limit.Undecided),
+		text:         func(env *environment, _ bool) string { return found.Text(limitsPrinter(env)) },
 		json: func(w io.Writer) error {
 			return export.WriteFile(w, rank.By{}, found.Runs, result.File{Limits: found.Records()})
 		},

@@ -34,3 +34,20 @@ func RequestedCommand(r *result.Result) string {
 	}
 	return r.Command
 }
+
+// Lacking returns those of the commands that have no finished result, each once. An empty command stands for an unknown run,
+// and is always lacking.
+func Lacking(results []*result.Result, commands []string) (lacking []string) {
+	seen := map[string]bool{}
+	finished, _ := result.Finished(results)
+	for _, r := range finished {
+		seen[r.Command], seen[RequestedCommand(r)] = true, true
+	}
+	for _, command := range commands {
+		if command == "" || !seen[command] {
+			seen[command] = true
+			lacking = append(lacking, command)
+		}
+	}
+	return lacking
+}

@@ -40,7 +40,8 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 	out := safecsv.NewWriter(w)
 	columns, appended := runset.New(results).CSVColumns()
 	rowHeads := rowColumns(results)
-	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended, rowHeads, []string{outcomeColumn}))
+	missingHead, missing := missingColumn(results)
+	out.Write(slices.Concat(columns, []string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth}, appended, rowHeads, missingHead, []string{outcomeColumn}))
 	write := func(r *result.Result, seed, verdict, outcome, kind, class, name string, value, half float64) {
 		row := make([]string, 0, len(columns)+9+len(appended))
 		for _, n := range columns {
@@ -59,7 +60,7 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 			row = append(row, r.ExactSetting(n))
 		}
 		row = append(row, RowCells(r.Row)[:len(rowHeads)]...)
-		out.Write(append(row, outcome))
+		out.Write(slices.Concat(row, missing, []string{outcome}))
 	}
 	metricsOf := func(results []*result.Result) []result.Definition {
 		return withRequested(result.CSVMetrics(results), named)
@@ -92,6 +93,14 @@ func rowColumns(results []*result.Result) []string {
 		return nil
 	}
 	return RowColumns
+}
+
+// missingColumn returns the head and the cell of the column that only an incomplete comparison has.
+func missingColumn(results []*result.Result) (head, cell []string) {
+	if len(results) == 0 || results[0].MissingRuns() == 0 {
+		return nil, nil
+	}
+	return []string{"missing_runs"}, []string{strconv.Itoa(results[0].MissingRuns())}
 }
 
 // RowCells returns the cells of RowColumns for a named row, or for nil.

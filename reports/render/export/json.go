@@ -3,6 +3,7 @@ package export
 import (
 	"encoding/json"
 	"io"
+	"slices"
 
 	"interleave/internal/base/note"
 	"interleave/reports/analysis/rank"
@@ -25,7 +26,11 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 	file.Version, file.Runs = result.FormatVersion, result.WithLosses(results)
 	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, runset.WithoutPredictions(results))
 	if len(results) > 0 {
-		file.Unmeasured = results[0].Unmeasured()
+		if slices.ContainsFunc(results, runset.IsMeasured) {
+			file.Unmeasured = results[0].Missing()
+		} else {
+			file.Missing = results[0].Missing()
+		}
 		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(note.SeverityInfo) {
 			file.Findings = append(file.Findings, result.Finding{Kind: f.Kind, Severity: f.Severity.String(), Scope: f.Scope, Remedy: f.Remedy, Text: prose.Breakable(f.Text)})
 		}

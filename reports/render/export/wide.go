@@ -144,7 +144,8 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		heads = append(heads, requested[i].Name)
 	}
 	rowHeads := rowColumns(results)
-	out.Write(slices.Concat(heads, rowHeads, last, []string{outcomeColumn}))
+	missingHead, missing := missingColumn(results)
+	out.Write(slices.Concat(heads, rowHeads, last, missingHead, []string{outcomeColumn}))
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
@@ -174,7 +175,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for _, name := range last {
 			row = append(row, wideCell(r, name))
 		}
-		out.Write(append(row, r.Outcome().Kind()))
+		out.Write(slices.Concat(row, missing, []string{r.Outcome().Kind()}))
 	}
 	return out.Flush()
 }

@@ -73,5 +73,5 @@ func Missing(c *rank.Comparison) string {
 	if n == 0 {
 		return ""
 	}
-	return strconv.Itoa(n) + " of " + strconv.Itoa(n+len(c.Results)+len(c.Interrupted)) + " runs missing"
+	return strconv.Itoa(n) + " of " + strconv.Itoa(n+len(c.Results)) + " runs missing"
 }

@@ -141,7 +141,7 @@ func TestSeedsOfSome(t *testing.T) {
 	for i, seeds := range []int{3, 2} {
 		for seed := range seeds {
 			r := &result.Result{Spec: fmt.Appendf(nil, `{"protocol":"p%d","seed":%d}`, i, seed), Verdict: result.VerdictOK}
-			r.MissOthers(1)
+			r.SetMissing(make([]string, 1))
 			results = append(results, r)
 		}
 	}

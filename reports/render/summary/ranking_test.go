@@ -164,7 +164,9 @@ func TestThresholds(t *testing.T) {
 	faulted.Availability = &result.Availability{Faults: []result.Fault{{}}}
 	faults := []*result.Result{fake.Point("a", `"fault":"none"`, 1, 100, 2), faulted}
 	unfinished := fake.TwoProtocols("ops", 0)
-	unfinished[0].MissOthers(2)
+	for _, r := range unfinished {
+		r.SetMissing(make([]string, 2))
+	}
 	for _, c := range []struct {
 		text    string
 		results []*result.Result
@@ -172,7 +174,7 @@ func TestThresholds(t *testing.T) {
 	}{
 		{"p99 <= 120ns", fake.TwoProtocols("ops", 10, 20), "met     p99 <= 120ns in 4 runs\n"},
 		{"p99 < 110ns", fake.TwoProtocols("ops", 10, 20), "MISSED  p99 < 110ns in 2 of 4 runs\n  b, ops 2: 120 ns\n  b, ops 1: 110 ns\n"},
-		{"abort_ratio = 0", unfinished, "MISSED  abort_ratio = 0 in 2 of 4 runs\n  2 runs without a result\n"},
+		{"abort_ratio = 0", unfinished, "INCONCLUSIVE  abort_ratio = 0 in 2 of 4 runs\n  2 runs without a result\n"},
 		{"throughput_lost < 31%", faults, "met     throughput_lost < 31% in 1 run\n"},
 		{"recovery < 1s", faults, "MISSED  recovery < 1s in 1 of 1 run\n  a, fault crash:n1@1s: undefined\n"},
 	} {

@@ -140,7 +140,7 @@ func (m *Measurement) Results() []*result.Result {
 	}
 	results := slices.Concat(m.Pairs...)
 	for _, r := range results {
-		r.SetUnmeasured(unmeasured)
+		r.SetMissing(unmeasured)
 	}
 	return runset.Align(results)
 }
@@ -165,7 +165,7 @@ func Unmeasured(path string, results []*result.Result) []string {
 	if LayoutOf(path).ResultsOnly { // Only the spec of its predictions shows what was planned.
 		return Missing([]string{path}, results)
 	}
-	return results[0].Unmeasured()
+	return results[0].Missing()
 }
 
 // ReadMeasurement returns the results in the directory of a measurement, which need not have finished.

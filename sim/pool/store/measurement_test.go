@@ -38,7 +38,7 @@ func measureNext(t *testing.T, m *Measurement, fit string) string {
 func TestMeasurementResumesWithItsFit(t *testing.T) {
 	m := newMeasurement(t, t.TempDir(), "clients=1,2")
 	measureNext(t, m, "first")
-	if got := m.Results()[0].Unmeasured(); !slices.Equal(got, m.Commands[1:]) {
+	if got := m.Results()[0].Missing(); !slices.Equal(got, m.Commands[1:]) {
 		t.Errorf("unmeasured: %v", got)
 	}
 	if fit := measureNext(t, m, "second"); fit != "first" || m.Missing() != nil || Exists(m.Dir, PreviousDir) {
