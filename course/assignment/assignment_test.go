@@ -186,6 +186,7 @@ func TestWhatFailsAndWhatItCosts(t *testing.T) {
 		{"si", "isolation: repeatable-read", "[isolation] 0"},
 		{"2pl", "isolation: snapshot", "[] 100"},
 		{"2pl", two + run + "goal: throughput > 1", "[] 100"},
+		{"2pl", "run: {distribution: uniform, clients: 12, mpl: 4, admission-order: lifo, replication: none}\ngoal: throughput > 1\npoints: {properties: 1, goal: 4}", "[goal] 1"},
 		{"2pl", "run: {distribution: uniform, requests: 200, write-path: buffered}", "[] 100"},
 		{"2pl-ordered", "run: {distribution: uniform, requests: 200, write-path: buffered}", "[run] 50"},
 		{"2pl", two + run + "goal: throughput > 1, p99 < 1us\npoints: {properties: 1, schedules: 2, goal: 4}", "[goal] 3"},

@@ -23,7 +23,7 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{lifo, "starved<1%", exitFailed, []string{"Shut out: 2pl never serves 90 of its 100 clients", "newer ones go first", "0.2% 90", "2pl: 90 of 100 clients shut out"}},
 		{lifo, "late<1%", exitFailed, nil},
 		{lifo, "shut_out=0", exitFailed, nil},
-		{lifo, "throughput>1000", exitOK, nil},
+		{lifo, "throughput>1000", exitInconclusive, []string{"not valid: shut out"}},
 		{lifo, "longest_wait<1h", exitFailed, nil},
 		{phasedLIFO + "a:500ms:clients=4;b:2s:clients=20", "starved<1%", exitFailed, []string{"15 of 20 clients shut out"}},
 		{phasedLIFO + "a:500ms:clients=4;b:2s", "phase:a.shut_out=0", exitOK, nil},

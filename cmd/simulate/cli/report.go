@@ -170,7 +170,7 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 	seen := map[string]bool{}
 	var sources []provenance
 	for _, path := range paths {
-		results, err := readResults(cmd.env, path)
+		results, err := readStored(cmd.env, path)
 		if err != nil {
 			return nil, err
 		}

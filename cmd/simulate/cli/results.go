@@ -11,9 +11,18 @@ import (
 	"interleave/sim/pool/store"
 )
 
-// readResults reads stored results from a JSON file, a run file or an --out directory. The path "-"
-// means standard input.
+// readResults is like readStored, and records in the results of a directory which of its runs are missing.
 func readResults(env *environment, path string) ([]*reports.Result, error) {
+	results, err := readStored(env, path)
+	if missing := store.Missing([]string{path}, results); missing != nil && !store.IsMeasurement(path) {
+		setMissing(results, missing)
+	}
+	return results, err
+}
+
+// readStored reads stored results from a JSON file, a run file or an --out directory. The path "-"
+// means standard input.
+func readStored(env *environment, path string) ([]*reports.Result, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return readRunDirectory(env, path)
 	}
