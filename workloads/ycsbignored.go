@@ -71,6 +71,8 @@ func (r *ycsbReader) ignore(p property) error {
 		}
 	case nearest != "" && len(p.name) <= len(nearest)+2: // insertretrycount is no typo of insertcount
 		return unknown(fmt.Sprintf("did you mean %q? If not, remove the line", nearest))
+	case names.Misspells(p.name, batchSizeName) && lower != "batchsize": // the bindings have that one
+		return unknown(fmt.Sprintf("did you mean %q? If not, remove the line", batchSizeName))
 	case strings.HasSuffix(lower, "proportion") && (err != nil || x != 0):
 		return unknown("want a proportion for read, update, insert, scan or readmodifywrite")
 	case (strings.Contains(lower, "zipf") || strings.HasPrefix(lower, "skew") || lower == "theta") && x != CoreTheta:

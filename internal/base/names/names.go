@@ -31,6 +31,17 @@ func Nearest(name string, known []string) string {
 	return best
 }
 
+// Misspells reports whether name differs from known by a slip of the keyboard: by one letter, or by two if known has
+// nine or more. It is stricter than Nearest, for files in which other programs' names are valid. Case does not matter.
+func Misspells(name, known string) bool {
+	const shortest, long = 4, 9
+	if len(known) < shortest || len(name) > len(known)+2 {
+		return false
+	}
+	d := distance(strings.ToLower(name), strings.ToLower(known))
+	return d == 1 || d == 2 && len(known) >= long
+}
+
 // distance counts the letters to insert, delete, replace or swap with their
 // neighbour to get from a to b (the restricted Damerau–Levenshtein distance).
 func distance(a, b string) int {

@@ -76,7 +76,11 @@ func (c *conversion) selectProtocol(protocol string) []string {
 
 // isolationLevel returns the value of ISOLATION_LEVEL.
 func (h *header) isolationLevel() string {
-	level := h.symbol("ISOLATION_LEVEL", "SERIALIZABLE", "SERIALIZABLE", "SNAPSHOT", "REPEATABLE_READ", "READ_COMMITTED", "READ_UNCOMMITTED", "NOLOCK")
+	known := []string{"SERIALIZABLE", "SNAPSHOT", "REPEATABLE_READ", "READ_COMMITTED", "READ_UNCOMMITTED", "NOLOCK"}
+	level := h.symbol("ISOLATION_LEVEL", "SERIALIZABLE", known...)
+	if !slices.Contains(known, level) && !h.has(level) { // A fork defines the levels that it adds.
+		h.failf(h.line("ISOLATION_LEVEL"), "ISOLATION_LEVEL is %.40s, which is unknown: want one of %s", level, list(known))
+	}
 	if level != "SERIALIZABLE" && h.overridden("protocol") {
 		h.approximatef("ISOLATION_LEVEL %.40s does not apply: the chosen protocols have their own levels", level)
 	}

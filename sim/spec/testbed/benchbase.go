@@ -1,6 +1,7 @@
 package testbed
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/message"
+	"interleave/internal/base/names"
 )
 
 // benchBase converts a configuration of BenchBase (cmu-db/benchbase) or of its predecessor, OLTP-Bench.
@@ -78,9 +80,7 @@ func convertBenchBase(c *conversion, text string, edits []Setting) {
 		b.setWorkload(running(types))
 		b.setSinglePhase(phase, running(types))
 	}
-	if strings.EqualFold(b.child(b.root, "newConnectionPerTxn").value(), "true") {
-		b.approximatef("<newConnectionPerTxn> is true, but connections cost nothing")
-	}
+	b.requireFalse(b.root, "newConnectionPerTxn", "connections cost nothing")
 	b.setRetry(database)
 	b.reportUnknown(b.unreadElements(b.root))
 }
@@ -100,7 +100,27 @@ func (b *benchBase) child(parent *element, name string) *element {
 			return found[0]
 		}
 	}
+	b.refuseMisspelt(parent, name)
 	return nil
+}
+
+// refuseMisspelt refuses a child whose name is nearly the given one. parent may be nil.
+func (b *benchBase) refuseMisspelt(parent *element, name string) {
+	if parent == nil {
+		return
+	}
+	for _, e := range parent.children {
+		if names.Misspells(e.name, name) {
+			b.failf(e.line, "<%s> is unknown: want <%s>", e.spelling, name)
+		}
+	}
+}
+
+// requireFalse refuses a switch that is on, or whose value is not a boolean.
+func (b *benchBase) requireFalse(parent *element, name, lacking string) {
+	if e := b.child(parent, name); e != nil && !slices.Contains([]string{"false", "no", "off"}, strings.ToLower(e.value())) {
+		b.refuseSwitch(e.line, "<"+name+">", quote(e.value()), lacking, false)
+	}
 }
 
 var plainValue = lazyregexp.New(`^[\w.,+%$&;{} -]{0,60}$`)
@@ -129,7 +149,9 @@ func (b *benchBase) number(parent *element, name string, valid bounds, otherwise
 
 // phase returns the first <work> in which the benchmark runs.
 func (b *benchBase) phase() *element {
-	phases := b.child(b.root, "works").all("work")
+	works := b.child(b.root, "works")
+	b.refuseMisspelt(works, "work")
+	phases := works.all("work")
 	first := slices.IndexFunc(phases, func(work *element) bool { return !strings.EqualFold(b.child(work, "rate").value(), "disabled") })
 	if first < 0 {
 		b.failf(0, "no phase runs: want a <work> in <works> whose <rate> is not disabled")
@@ -144,9 +166,18 @@ func (b *benchBase) phase() *element {
 }
 
 func (b *benchBase) refuseSerial(phase *element) {
-	if serial := b.child(phase, "serial"); strings.EqualFold(serial.value(), "true") {
-		b.failf(serial.line, "<serial> is true, but running each transaction once is not simulated: want a timed phase")
+	b.requireFalse(phase, "serial", "running each transaction once is not simulated")
+}
+
+// warmup returns that of the first <work>, even if it is disabled. BenchBase starts the second only after the warm-up.
+func (b *benchBase) warmup() time.Duration {
+	works := b.child(b.root, "works").all("work")
+	for _, later := range works[1:] {
+		for _, e := range later.all("warmup") {
+			e.superseded = true
+		}
 	}
+	return b.seconds(works[0], "warmup", 0)
 }
 
 // databases maps the values of <type> to protocols.
@@ -288,6 +319,10 @@ func (b *benchBase) readLoad(phase *element, types []transactionType) (l load) {
 	if l.wait > 0 {
 		l.expected = min(l.expected, l.terminals/l.wait.Seconds())
 	}
+	arrival := cmp.Or(phase.attrs["arrival"], "regular")
+	if arrival != "regular" && arrival != "poisson" {
+		b.failf(phase.line, "the attribute arrival is %s: want regular or poisson", quote(arrival))
+	}
 	e := b.child(phase, "rate")
 	if e == nil || strings.EqualFold(e.value(), "unlimited") || b.overridden("rate", "think", "per-client") {
 		return l
@@ -305,7 +340,7 @@ func (b *benchBase) readLoad(phase *element, types []transactionType) (l load) {
 		if l.wait > 0 {
 			b.approximatef("the terminals' waits do not apply: <rate> is lower, and sets the pace")
 		}
-		l = load{terminals: l.terminals, rate: rate, regular: phase.attrs["arrival"] != "poisson", expected: rate}
+		l = load{terminals: l.terminals, rate: rate, regular: arrival == "regular", expected: rate}
 	}
 	return l
 }
@@ -340,7 +375,7 @@ func (b *benchBase) setSinglePhase(phase *element, types []transactionType) {
 	if !b.overridden(lengthKeys...) {
 		b.requireTime(phase)
 	}
-	b.setDuration(b.seconds(phase, "warmup", 0), b.seconds(phase, "time", 1), l.expected)
+	b.setDuration(b.warmup(), b.seconds(phase, "time", 1), l.expected)
 }
 
 func (b *benchBase) requireTime(phase *element) {

@@ -45,9 +45,7 @@ func (h *header) setPartitionsPerTxn(partitions int64, share float64) {
 	if partitions > 1 && share < 1 {
 		h.set("workload-param.remote", share)
 	}
-	if !h.flag("FIRST_PART_LOCAL", true) {
-		h.approximatef("FIRST_PART_LOCAL is false, but every transaction starts at its client's own shard")
-	}
+	h.requireFlag("FIRST_PART_LOCAL", true, "every transaction starts at its client's own shard")
 }
 
 // class is a YCSB transaction class. The operations that neither write nor scan are reads.
@@ -124,22 +122,27 @@ func (h *header) setTPCC() (warehouses int64) {
 	if !h.flag("WH_UPDATE", true) && !h.isBambooFork() { // Bamboo's Payment locks the row for writing in either case
 		h.approximatef("WH_UPDATE is false, but Payment updates the warehouse row, which causes more conflicts")
 	}
-	if !h.flag("FIRST_PART_LOCAL", true) {
-		h.approximatef("FIRST_PART_LOCAL is false, but each client keeps to one warehouse")
+	if warehouses > 1 {
+		h.requireFlag("FIRST_PART_LOCAL", true, "each client keeps to one warehouse")
 	}
 	for _, size := range []struct {
 		macro    string
 		standard int64
 		what     string
+		decisive bool // for conflicts or costs; the forks shrink the other tables to save memory
 	}{
-		{"DIST_PER_WARE", 10, "districts per warehouse"},
-		{"DIST_PER_WH", 10, "districts per warehouse"},
-		{"CUST_PER_DIST_NORM", 3000, "customers per district"},
-		{"MAX_ITEMS_NORM", 100_000, "items"},
-		{"MAX_ITEMS_PER_TXN", 15, "lines per order at most"},
+		{"DIST_PER_WARE", 10, "districts per warehouse", true},
+		{"DIST_PER_WH", 10, "districts per warehouse", true},
+		{"CUST_PER_DIST_NORM", 3000, "customers per district", false},
+		{"MAX_ITEMS_NORM", 100_000, "items", false},
+		{"MAX_ITEMS_PER_TXN", 15, "lines per order at most", true},
 	} {
-		if n := h.integer(size.macro, 1, maxRows, size.standard); n != size.standard {
-			h.approximatef("%s is %d, but TPC-C always has %d %s", size.macro, n, size.standard, size.what)
+		n := h.integer(size.macro, 1, maxRows, size.standard)
+		fixed := fmt.Sprintf("TPC-C always has %d %s", size.standard, size.what)
+		if n != size.standard && size.decisive {
+			h.refuseSwitch(h.line(size.macro), size.macro, n, fixed, size.standard)
+		} else if n != size.standard {
+			h.approximatef("%s is %d, but %s", size.macro, n, fixed)
 		}
 	}
 	return warehouses

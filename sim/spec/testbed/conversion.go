@@ -43,6 +43,12 @@ func (c *conversion) failf(line int, format string, args ...any) {
 	c.err = message.Errorf("%s: %v", place, message.Sprintf(format, args...))
 }
 
+// refuseSwitch refuses a value that changes the result, that the simulator cannot follow, and that the testbeds' published
+// configurations do not have. lacking completes the sentence "NAME is VALUE, but", and usual is the published value.
+func (c *conversion) refuseSwitch(line int, name string, value any, lacking string, usual any) {
+	c.failf(line, "%s is %s, but %s: want %s", name, format(value), lacking, format(usual))
+}
+
 // approximatef records a difference from the testbed.
 func (c *Config) approximatef(format string, args ...any) {
 	if m := message.Sprintf(format, args...); !slices.Contains(message.Strings(c.Approximations), m.String()) {

@@ -244,8 +244,8 @@ func (d dbx1000) setHardware(partitions int64) {
 	if d.symbol("LOG_ALGORITHM", "LOG_NO", "LOG_NO") != "LOG_NO" {
 		d.approximatef("LOG_ALGORITHM is not simulated: there is no log unless %v is given", message.Setting("fsync"))
 	}
-	if d.number("THINKTIME", bounds{0, maxSeconds * 1e6, false}, 0) > 0 {
-		d.approximatef("THINKTIME, a pause before each commit, is not simulated")
+	if pause := d.number("THINKTIME", bounds{0, maxSeconds * 1e6, false}, 0); pause > 0 {
+		d.refuseSwitch(d.line("THINKTIME"), "THINKTIME", pause, "a pause before each commit is not simulated", 0)
 	}
 }
 

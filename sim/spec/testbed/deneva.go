@@ -52,13 +52,12 @@ func (d deneva) convert() partitioning {
 			d.approximatef("each client keeps to one warehouse, so some are idle, whereas Deneva draws one for each transaction")
 		}
 		// MPR is the share of New-Orders that may have remote lines. Payments do not depend on it.
-		if share := d.share("MPR", 1); share < 1 && !d.overridden(remoteLinesKey) {
+		share := d.share("MPR", 1)
+		if partitions > 1 && d.integer("PART_PER_TXN", 0, maxOps, partitions) == 1 {
+			d.selectWorkloadVariant("remote-lines", "0", "PART_PER_TXN keeps each New-Order in one partition")
+		} else if share < 1 && !d.overridden(remoteLinesKey) {
 			d.set(remoteLinesKey, 0.01*share)
 			d.approximatef("MPR scales the share of remote order lines, whereas Deneva concentrates them in that share of the New-Orders")
-		}
-		if partitions > 1 && d.integer("PART_PER_TXN", 0, maxOps, partitions) == 1 && !d.overridden(remoteLinesKey) {
-			d.approximatef("PART_PER_TXN is 1, so Deneva's New-Orders stay in one partition; for that effect, add %v",
-				message.SettingValue("workload-param", "remote-lines=0"))
 		}
 		d.approximatef("TPC-C follows the specification, whereas Deneva omits its rollbacks and some of its reads, and updates a row in one access")
 	}
@@ -73,9 +72,7 @@ func (d deneva) convert() partitioning {
 	if seed := d.integer("SEED", 0, 1<<53, 0); seed != 0 {
 		d.set("seed", seed)
 	}
-	if d.flag("SERVER_GENERATE_QUERIES", false) {
-		d.approximatef("SERVER_GENERATE_QUERIES is true, but requests come from clients")
-	}
+	d.requireFlag("SERVER_GENERATE_QUERIES", false, "requests always come from clients")
 	return spread
 }
 
@@ -167,9 +164,7 @@ func (d deneva) setYCSB(partitions int64) (txnShards int64, zipfian bool) {
 	} else {
 		d.setZipf()
 	}
-	if d.flag("YCSB_ABORT_MODE", false) {
-		d.approximatef("YCSB_ABORT_MODE is true, but transactions never roll back by themselves")
-	}
+	d.requireFlag("YCSB_ABORT_MODE", false, "transactions never roll back by themselves")
 	if partitions == 1 {
 		return 1, !hot
 	}

@@ -11,8 +11,8 @@ import (
 	"interleave/internal/base/names"
 )
 
-// forks notes the macros that change the workload in a fork of Deneva, but are not converted. A header does not name
-// its program, and the forks give some of Deneva's own macros other meanings, so the user has to choose.
+// forks applies the macros that change the workload in a fork of Deneva. A header does not name its program, and the forks give
+// some of Deneva's own macros other meanings. Unless other macros identify the fork, the user has to choose among those.
 //
 // The sources are the query generators and clients of dbiir/Cloud-Deneva, dbiir/HDCC, dbiir/RedT, Tencent/3TS and
 // QiYuZhuang/deneva-netlat. A note is left out if the macro's value has no effect, or if the user has given its flags.
@@ -49,7 +49,7 @@ const (
 
 var localTPCC = []Setting{{remoteLinesKey, "0"}, {remotePaymentsKey, "0"}}
 
-// report adds the notes. It reads macros without converting them, so it must follow reportUnread.
+// report revises the converted settings. It reads macros without marking them, so it must follow reportUnread.
 func (f forks) report() {
 	if f.txnShards == 0 && f.warehouses == 0 {
 		return
@@ -61,20 +61,20 @@ func (f forks) report() {
 		f.reportTPCCPartitions()
 	}
 	if f.warehouses > 0 && f.enabled("TPCC_ALL") {
-		f.advise(cloudDeneva, "TPCC_ALL replaces PERC_PAYMENT by all five transactions",
+		f.adopt(cloudDeneva, "TPCC_ALL replaces PERC_PAYMENT by all five transactions",
 			Setting{transactionsKey, "new-order=45,payment=43,order-status=4,delivery=4,stock-level=4"})
 	}
 	if f.txnShards > 0 && f.enabled("DYNAMIC_FLAG") {
-		f.lacks(bothForks, "DYNAMIC_FLAG changes the share of writes and the skew every SWITCH_INTERVAL, to the values in DYNAMIC_WRITE and DYNAMIC_SKEW")
+		f.requireFlag("DYNAMIC_FLAG", false, "the values of DYNAMIC_WRITE and DYNAMIC_SKEW for each SWITCH_INTERVAL are not converted to phases")
 	}
 	if ratio, ok := f.value("DETERMINISTIC_ABORT_RATIO"); f.enabled("DETERMINISTIC_ABORT_MODE") && (ratio > 0 || !ok) {
-		f.lacks(bothForks, "DETERMINISTIC_ABORT_MODE aborts the first complete attempt of the share DETERMINISTIC_ABORT_RATIO of the transactions")
+		f.requireFlag("DETERMINISTIC_ABORT_MODE", false, "transactions never abort by themselves")
 	}
 	if f.partitions > 1 && f.enabled("ONE_NODE_RECIEVE") { // spelled as in the forks
-		f.lacks(bothForks, "ONE_NODE_RECIEVE sends all transactions to the first node")
+		f.requireFlag("ONE_NODE_RECIEVE", false, "clients send their transactions to all nodes")
 	}
 	if f.partitions > 1 && f.enabled("PARAL_SUBTXN") {
-		f.advise("RedT", "PARAL_SUBTXN runs a transaction on its partitions in parallel", Setting{"pipeline", ""})
+		f.adopt("RedT", "PARAL_SUBTXN runs a transaction on its partitions in parallel", Setting{"pipeline", "true"})
 	}
 	if f.enabled("STORAGE_NODE_CNT") {
 		f.lacks(cloudDeneva, "STORAGE_NODE_CNT adds nodes that store the rows and the log")
@@ -101,17 +101,43 @@ func (f forks) probability(name string) (float64, bool) {
 	return min(max(x, 0), 1), ok
 }
 
-// advise notes the effect that a macro has in some forks, with the settings that have the same effect here.
+// program returns Cloud-Deneva or HDCC if the header has macros that only that fork has, or else "". Cloud-Deneva has all
+// the macros of HDCC.
+func (f forks) program() string {
+	switch {
+	case slices.ContainsFunc([]string{"TPCC_ALL", "SINGLE_WRITE_NODE", "STORAGE_NODE_CNT"}, f.has):
+		return cloudDeneva
+	case f.has(hdcc):
+		return hdcc
+	default:
+		return ""
+	}
+}
+
+// adopt replaces converted settings by those that have the effect of a fork's macro. The user's own take precedence.
+func (f forks) adopt(where, effect string, settings ...Setting) {
+	var adopted []string
+	for _, s := range settings {
+		if !f.overridden(s.Key) {
+			f.Settings = append(slices.DeleteFunc(f.Settings, func(o Setting) bool { return o.Key == s.Key }), s)
+			adopted = append(adopted, names.Shown(strings.TrimPrefix(s.Key, "workload-param."))+"="+s.Value)
+		}
+	}
+	if adopted != nil {
+		f.Variants = append(f.Variants, fmt.Sprintf("in %s, %s (%s)", where, effect, strings.Join(adopted, ", ")))
+	}
+}
+
+// advise is adopt for a macro that Deneva has too. If the header does not identify its fork, it only notes the settings.
 func (f forks) advise(where, effect string, settings ...Setting) {
+	if f.program() != "" {
+		f.adopt(where, effect, settings...)
+		return
+	}
 	var flags []message.Message
 	for _, s := range settings {
-		if f.stated(s.Key) {
-			continue
-		}
-		if name, ok := strings.CutPrefix(s.Key, "workload-param."); ok {
-			flags = append(flags, message.SettingValue("workload-param", name+"="+s.Value))
-		} else {
-			flags = append(flags, message.SettingValue(names.Shown(s.Key), s.Value))
+		if !f.stated(s.Key) {
+			flags = append(flags, message.SettingValue("workload-param", strings.TrimPrefix(s.Key, "workload-param.")+"="+s.Value))
 		}
 	}
 	if flags != nil {
@@ -128,12 +154,8 @@ func (f forks) reportSingleWriter() {
 	var settings []Setting
 	if f.partitions > 1 {
 		settings = append(settings, Setting{"shards", "1"})
-		// The tables keep their sizes, which could otherwise follow --shards.
-		if rows, ok := f.value("SYNTH_TABLE_SIZE"); ok && f.txnShards > 0 {
-			settings = append(settings, Setting{"keys", format(rows)})
-		}
-		if f.warehouses > 0 {
-			settings = append(settings, Setting{"workload-param.warehouses", format(f.warehouses)})
+		if f.txnShards > 1 {
+			settings = append(settings, Setting{txnShardsKey, "1"})
 		}
 	}
 	if f.warehouses > 1 {
@@ -142,14 +164,8 @@ func (f forks) reportSingleWriter() {
 	// Any node besides the replicas would coordinate transactions on remote rows.
 	if copies := f.copies(); f.nodes > copies {
 		settings = append(settings, Setting{"machines", format(copies)})
-		// All clients still send, although the load could otherwise follow --nodes.
-		for _, s := range f.Settings {
-			if s.Key == "clients" || s.Key == "rate" {
-				settings = append(settings, s)
-			}
-		}
 	}
-	f.advise(cloudDeneva, "SINGLE_WRITE_NODE runs all updates on one node that has all rows (the read-only nodes are not simulated)", settings...)
+	f.adopt(cloudDeneva, "SINGLE_WRITE_NODE runs all updates on one node that has all rows (the read-only nodes are not simulated)", settings...)
 }
 
 // copies returns the number of replicas of a partition, including those that the user asks for.
@@ -168,7 +184,7 @@ func (f forks) reportYCSBPartitions() {
 	}
 	setShards := func(effect string, n int64) {
 		if n != f.txnShards {
-			f.advise(bothForks, effect, Setting{txnShardsKey, format(n)})
+			f.adopt(bothForks, effect, Setting{txnShardsKey, format(n)})
 		}
 	}
 	share, hasShare := f.probability("MPR")
@@ -188,11 +204,11 @@ func (f forks) reportYCSBPartitions() {
 		setShards("NO_REMOTE keeps every YCSB transaction in its home partition", 1)
 		return
 	case hasShare && share < 1 && f.txnShards > 1:
-		f.advise(bothForks, "MPR is the share of distributed YCSB transactions, but here it is ignored and all are distributed",
+		f.advise(bothForks, "MPR is the share of distributed YCSB transactions, whereas in Deneva all are distributed",
 			Setting{"workload-param.remote", format(share)})
 	}
 	if f.enabled("ONLY_ONE_HOME") {
-		f.lacks("RedT", "ONLY_ONE_HOME sends only the first operation to the home partition")
+		f.requireFlag("ONLY_ONE_HOME", false, "a transaction's operations are spread over all its partitions")
 	} else if f.enabled("INTER_DC_CONTROL") && f.enabled("STRICT_PPT") {
 		f.lacks("RedT", "INTER_DC_CONTROL lets only the share CROSS_DC_TXN_PERC of the transactions span data centers")
 	}
@@ -203,12 +219,10 @@ func (f forks) reportTPCCPartitions() {
 		return
 	}
 	if f.has("NO_REMOTE") {
-		f.advise(bothForks, "NO_REMOTE keeps every TPC-C transaction in its home partition", localTPCC...)
+		f.adopt(bothForks, "NO_REMOTE keeps every TPC-C transaction in its home partition", localTPCC...)
 		return
 	}
-	// Cloud-Deneva has all the macros of HDCC, and some of its own.
-	isCloud := slices.ContainsFunc([]string{"TPCC_ALL", "SINGLE_WRITE_NODE", "STORAGE_NODE_CNT"}, f.has)
-	isHDCC := f.has(hdcc) && !isCloud
+	isCloud, isHDCC := f.program() == cloudDeneva, f.program() == hdcc
 	payments, ok := f.probability("PERC_PAYMENT")
 	if !ok || f.enabled("TPCC_ALL") || f.overridden(transactionsKey) {
 		payments = 0.5 // both transactions may run

@@ -19,6 +19,9 @@ const sharedMacros = `ABORT_PENALTY CC_ALG CUST_PER_DIST_NORM DIST_PER_WARE DIST
 	PERC_MULTI_PART PERC_ORDERSTATUS PERC_PAYMENT PERC_STOCKLEVEL READ_PERC REQ_PER_QUERY SCAN_LEN SYNTH_TABLE_SIZE
 	THREAD_CNT TPCC_FULL TPCC_SMALL TS_BATCH_NUM TS_TWR VIRTUAL_PART_CNT WARMUP WH_UPDATE WORKLOAD WRITE_PERC ZIPF_THETA`
 
+// optionalMacros are read by every conversion of a header that has them.
+const optionalMacros = `ISOLATION_LEVEL LOG_ALGORITHM SEED SERVER_GENERATE_QUERIES THINKTIME`
+
 // knownMacros returns the macros that the header's converter declares. It converts each, or gives it a note, if the
 // workload or protocol that the macro belongs to runs. One conversion therefore reads only some of them.
 func (p *preprocessor) knownMacros() []string {
@@ -106,6 +109,13 @@ func (h *header) flag(name string, otherwise bool) bool {
 		return otherwise
 	}
 	return h.number(name, bounds{-1 << 31, 1 << 31, false}, 0) != 0
+}
+
+// requireFlag refuses a switch that does not have its usual value.
+func (h *header) requireFlag(name string, usual bool, lacking string) {
+	if h.flag(name, usual) != usual {
+		h.refuseSwitch(h.line(name), name, !usual, lacking, usual)
+	}
 }
 
 // share returns a probability. The testbeds compare it with a random number below 1, so a larger value acts as 1.

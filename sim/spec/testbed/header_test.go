@@ -28,7 +28,7 @@ func TestConvertersDeclareTheMacrosThatTheyRead(t *testing.T) {
 			t.Errorf("%s is declared, but neither read nor noted", name)
 		}
 	}
-	alwaysRead := []string{"ISOLATION_LEVEL", "LOG_ALGORITHM", "SEED", "SERVER_GENERATE_QUERIES", "THINKTIME"}
+	alwaysRead := strings.Fields(optionalMacros)
 	for _, call := range regexp.MustCompile(`\b[dfh]\.\w+\("([A-Z][A-Z0-9_]+)"`).FindAllStringSubmatch(source, -1) {
 		name := call[1]
 		if !slices.Contains(declared, name) && !slices.Contains(alwaysRead, name) && assumedMacros[name] == "" && !harmlessMacro().MatchString(name) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/names"
 )
 
 // macro is a #define.
@@ -179,6 +180,10 @@ func (p *preprocessor) execute(d directive) error {
 		p.includes = p.includes || !strings.HasPrefix(d.rest, "<")
 	case "ERROR":
 		return errors.New("#error is reached, so the testbed would not compile: want a configuration that avoids it")
+	default:
+		if names.Misspells(d.name, "define") {
+			return fmt.Errorf("#%s is unknown: want #define", strings.ToLower(d.name))
+		}
 	}
 	return nil
 }

@@ -5,7 +5,8 @@
 //	XML ──────► element (tree) ────────► benchbase.go ──────────┘
 //
 // Each mapping follows the source of the testbed, not its paper or the comments in its configuration (variants.go).
-// A difference that can change a result becomes a note, and something that the simulator lacks becomes an error.
+// What the simulator lacks is an error, and so is a near miss of a name that the file lacks. A difference that a published
+// configuration of the testbed already has becomes a note, as do a fork's unknown settings, so that those files run.
 //
 // Configurations contain credentials. Nothing in this package therefore quotes the text of a file, except
 // the names of macros and elements, and the values of the settings that it converts.

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/message"
+	"interleave/internal/base/names"
 )
 
 // This file decides which of the settings that a conversion has not read could change the result. Forks add settings
@@ -86,7 +87,19 @@ func (h *header) unreadMacros() {
 			unknown = append(unknown, name)
 		}
 	}
+	h.refuseMisspelt(slices.Concat(likely, unknown))
 	h.reportUnknown(slices.Concat(likely, h.source.variables, unknown))
+}
+
+// refuseMisspelt refuses an unknown macro that is nearly one which the header lacks. If the header has both, the
+// unknown one is a fork's own.
+func (h *header) refuseMisspelt(unknown []string) {
+	absent := slices.DeleteFunc(append(h.source.knownMacros(), strings.Fields(optionalMacros)...), h.has)
+	for _, name := range unknown {
+		if i := slices.IndexFunc(absent, func(known string) bool { return names.Misspells(name, known) }); i >= 0 {
+			h.failf(h.line(name), "%s is unknown: want %s, or both if it is a fork's own macro", name, absent[i])
+		}
+	}
 }
 
 // constants returns the macros that are values and not settings. A fork adds one by continuing the numbers of a known
@@ -96,16 +109,16 @@ func (p *preprocessor) constants() map[string]bool {
 	for _, name := range append(strings.Fields(constantMacros), slices.Sorted(maps.Keys(allAlgorithms()))...) {
 		constants[name] = true
 	}
-	names := slices.SortedFunc(maps.Keys(p.macros), func(a, b string) int {
+	byLine := slices.SortedFunc(maps.Keys(p.macros), func(a, b string) int {
 		return cmp.Or(p.macros[a].line-p.macros[b].line, strings.Compare(a, b))
 	})
-	for i := 1; i < len(names); i++ {
-		previous, m := p.macros[names[i-1]], p.macros[names[i]]
-		if !constants[names[i-1]] || m.line != previous.line+1 {
+	for i := 1; i < len(byLine); i++ {
+		previous, m := p.macros[byLine[i-1]], p.macros[byLine[i]]
+		if !constants[byLine[i-1]] || m.line != previous.line+1 {
 			continue
 		}
 		if n, err := strconv.Atoi(previous.body); err == nil && m.body == strconv.Itoa(n+1) {
-			constants[names[i]] = true
+			constants[byLine[i]] = true
 		}
 	}
 	return constants
@@ -148,12 +161,19 @@ func (b *benchBase) unreadElements(parent *element) (unknown []string) {
 		}
 		isPhase := e.name == "work" && parent.name == "works"
 		otherPhase := isPhase && !e.used
-		otherBenchmark := e.attrs["bench"] != "" && e.attrs["bench"] != b.benchmark.name
+		bench := e.attrs["bench"]
+		if bench != "tpch" && names.Misspells(bench, b.benchmark.name) {
+			b.failf(e.line, "the attribute bench is %s: want %s", quote(bench), b.benchmark.name)
+		}
+		otherBenchmark := bench != "" && bench != b.benchmark.name
 		if otherPhase || otherBenchmark || e.superseded || parent == b.root && slices.Contains(harmlessElements, e.name) {
 			continue
 		}
 		unknown = append(unknown, below...)
 		for _, attribute := range slices.Sorted(maps.Keys(e.attrs)) {
+			if isPhase && names.Misspells(attribute, "arrival") {
+				b.failf(e.line, "the attribute %s is unknown: want arrival", attribute)
+			}
 			if attribute != "bench" && (attribute != "arrival" || !isPhase) {
 				unknown = append(unknown, "<"+e.spelling+" "+attribute+">")
 			}
@@ -163,11 +183,11 @@ func (b *benchBase) unreadElements(parent *element) (unknown []string) {
 }
 
 // reportUnknown names the settings that are not understood, before all other approximations.
-func (c *conversion) reportUnknown(names []string) {
+func (c *conversion) reportUnknown(unknown []string) {
 	const most, longest = 60, 60 // about half a screen
 	var shown []string
 	seen := map[string]bool{}
-	for _, name := range names {
+	for _, name := range unknown {
 		if !seen[name] {
 			seen[name] = true
 			shown = append(shown, strings.ToValidUTF8(name[:min(len(name), longest)], ""))

@@ -16,7 +16,7 @@ func TestSettingsThatAreNotUnderstoodAreNamedFirst(t *testing.T) {
 		{withElements(`<terminals bench="tpcc">2</terminals><zipf bench="ycsb">1</zipf>`), ""},
 		{edit(tpccXML, "</name>", "</name><priority>1</priority>"), "<priority>"},
 		{edit(tpccXML, "<work>", `<work arrival="poisson" burst="9">`), "<work burst>"},
-		{edit(tpccXML, "</works>", "<work><time>1</time></work></works>"), ""},
+		{edit(tpccXML, "</works>", "<work><rate>disabled</rate><time>1</time></work></works>"), ""},
 		{dbx1000Header, ""},
 		{denevaHeader, ""},
 		{edit(tpccXML, "sslMode=DISABLED", "options=-c%20synchronous_commit=off"), "the options in <url>"},
@@ -29,6 +29,7 @@ func TestSettingsThatAreNotUnderstoodAreNamedFirst(t *testing.T) {
 		{define(dbx1000Header, "SILO 9", "OURS 10", "WINDOW 20"), "WINDOW"}, // OURS continues an enumeration
 		{define(dbx1000Header, "SKEW_METHOD HOT"), "SKEW_METHOD"},           // only Deneva's is converted
 		{define(denevaHeader, "LONG_TXN_RATIO 0.1"), "LONG_TXN_RATIO"},
+		{define(dbx1000Header, "ZIPF_THETA2 0.9", "TUP_READ_PERC 0.5"), "TUP_READ_PERC, ZIPF_THETA2"}, // beside ZIPF_THETA, it is no typo
 		{dbx1000Header + "static const int hot_rows = 20;\n", "HOT_ROWS"},
 	} {
 		config, err := read([]byte(c.text), nil)

@@ -104,18 +104,14 @@ func (d dbx1000) selectTPCC() {
 		d.selectWorkloadVariant("variant", "bamboo", effect)
 		d.approximatef("TPCC_USER_ABORT is false, but 1%% of the New-Orders roll back")
 	}
-	if d.flag("COMMUTATIVE_OPS", false) {
-		d.approximatef("COMMUTATIVE_OPS is true, but Payment writes its warehouse and district, which causes more conflicts")
-	}
+	d.requireFlag("COMMUTATIVE_OPS", false, "Payment always writes its warehouse and district")
 }
 
-// reportUnmodelled notes the switches and rules of DBx1000's concurrency control that have no counterpart.
+// reportUnmodelled refuses the switches, and notes the rules, of DBx1000's concurrency control that have no counterpart.
 func (d dbx1000) reportUnmodelled(protocols []string) {
-	if d.flag("CENTRAL_MAN", false) {
-		d.approximatef("CENTRAL_MAN is true, but rows do not share the latches of a central manager")
-	}
+	d.requireFlag("CENTRAL_MAN", false, "rows do not share the latches of a central manager")
 	if d.flag("TS_BATCH_ALLOC", false) && d.integer("TS_BATCH_NUM", 0, 1e12, 1) > 1 {
-		d.approximatef("TS_BATCH_ALLOC is true, but timestamps are allocated one at a time, in order")
+		d.requireFlag("TS_BATCH_ALLOC", false, "timestamps are allocated one at a time, in order")
 	}
 	if slices.Contains(protocols, "occ") || slices.Contains(protocols, "occ-parallel") { // Row_occ::access
 		d.approximatef("OCC aborts only when it validates, whereas DBx1000 also aborts at an access to a row that has changed since the attempt began")
@@ -123,14 +119,9 @@ func (d dbx1000) reportUnmodelled(protocols []string) {
 	if slices.Contains(protocols, "to") || slices.Contains(protocols, "to-thomas") { // P_REQ in Row_ts::access
 		d.approximatef("under timestamp ordering a write also reads its row, whereas in DBx1000 it is blind")
 	}
-	if !slices.Contains(protocols, "tictoc") {
-		return
-	}
-	if d.flag("TICTOC_MV", false) {
-		d.approximatef("TICTOC_MV is true, but tictoc keeps no history of write timestamps, so it may abort more often")
-	}
-	if d.flag("WRITE_PERMISSION_LOCK", false) {
-		d.approximatef("WRITE_PERMISSION_LOCK is true, but tictoc locks its write set only to validate")
+	if slices.Contains(protocols, "tictoc") {
+		d.requireFlag("TICTOC_MV", false, "tictoc keeps no history of write timestamps")
+		d.requireFlag("WRITE_PERMISSION_LOCK", false, "tictoc locks its write set only to validate")
 	}
 }
 

@@ -26,8 +26,8 @@ func TestVariantsFollowTheCode(t *testing.T) {
 		{define(bambooHeader, "SYNTHETIC_YCSB true", "READ_PERC 1", "ZIPF_THETA 0"), "workload=hot-row|writes=atomic\n", "uniform instead"},
 		{define(dbx1000Header, "WORKLOAD TPCC"), "variant=dbx1000\n", "follows the specification"},
 		{define(bambooHeader, "WORKLOAD TPCC", "PERC_DELIVERY 0.1"), "follows the specification", "workload-param.variant"},
-		{define(bambooHeader, "WORKLOAD TPCC", "WH_UPDATE false", "COMMUTATIVE_OPS true"), "COMMUTATIVE_OPS is true", "WH_UPDATE is"},
-		{define(dbx1000Header, "CENTRAL_MAN true", "TS_BATCH_ALLOC true", "TS_BATCH_NUM 8"), "CENTRAL_MAN is true|TS_BATCH_ALLOC is true", ""},
+		{define(bambooHeader, "WORKLOAD TPCC", "WH_UPDATE false"), "variant=bamboo\n", "WH_UPDATE is"},
+		{define(dbx1000Header, "TICTOC_MV true", "COMMUTATIVE_OPS true", "TS_BATCH_ALLOC true"), "protocol=2pl-nowait", "is true"}, // none applies
 		{define(dbx1000Header, "CC_ALG OCC"), "also aborts at an access", "blind"},
 		{define(dbx1000Header, "CC_ALG TIMESTAMP"), "it is blind", "also aborts"},
 		{define(dbx1000Header, "WRITE_PERC 0", "INDEX_STRUCT IDX_HASH"), "its first row that many times", ""},

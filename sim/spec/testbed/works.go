@@ -29,19 +29,17 @@ type work struct {
 
 // enabledWorks returns the phases that are not disabled, with only their element and number.
 func (b *benchBase) enabledWorks() (works []work) {
-	earlier := b.err
 	for i, e := range b.child(b.root, "works").all("work") {
 		if !isDisabledRate(b.child(e, "rate")) {
 			works = append(works, work{element: e, number: i + 1})
 		}
 	}
-	b.err = earlier // An invalid <rate> matters only if its phase is read.
 	return works
 }
 
 // readWorks returns the phases to simulate, or nil if that is only the first enabled one.
 func (b *benchBase) readWorks(types []transactionType) []work {
-	works, notes := b.enabledWorks(), len(b.Approximations)
+	works := b.enabledWorks()
 	if len(works) < 2 || b.err != nil {
 		return nil
 	}
@@ -68,9 +66,7 @@ func (b *benchBase) readWorks(types []transactionType) []work {
 			b.failf(0, "%v is too short for phase %d: want over 1ms for each", message.Setting("duration"), shortest.number)
 		}
 	}
-	if reason := b.err; reason != nil { // The conversion of the first phase alone finds any error in it again.
-		b.err, b.Approximations = nil, b.Approximations[:notes]
-		b.approximatef("only phase %d is simulated: %v", works[0].number, message.Of(reason))
+	if b.err != nil {
 		return nil
 	}
 	if len(works) < len(b.child(b.root, "works").all("work")) {
@@ -78,9 +74,6 @@ func (b *benchBase) readWorks(types []transactionType) []work {
 	}
 	for _, w := range works[1:] {
 		w.element.used = true
-		for _, warmup := range w.element.all("warmup") {
-			warmup.superseded = true // BenchBase warms up only once.
-		}
 	}
 	return works
 }
@@ -121,7 +114,7 @@ func (b *benchBase) setPhases(works []work) {
 	run := combine(works)
 	b.setWorkload(running(run.types))
 	b.setLoad(run.load, running(run.types))
-	warmup, total := b.seconds(works[0].element, "warmup", 0), b.givenDuration("duration")
+	warmup, total := b.warmup(), b.givenDuration("duration")
 	if total == 0 {
 		warmup = b.setWarmup(warmup)
 		total = warmup + run.time

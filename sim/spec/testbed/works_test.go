@@ -50,11 +50,10 @@ func TestPhases(t *testing.T) {
 		// The standard waits follow the mix. Others become its mean, which is 0.6 × 13 s + 0.4 × 14 s at first.
 		{waiting(withWorks(workXML(5, "50", "0,100")), 18000, 3000), "terminals=standard\n|work-2:5s:weight.new-order=0", "think="},
 		{waiting(withWorks(workXML(5, "50", "0,100")), 1000, 2000), "think=exp:13.4s\n|work-2:5s:think=exp:14s,", ""},
-		// A later phase that cannot be converted does not make the file invalid.
-		{withWorks(workXML(5, "50", "60")), `duration=12s|only phase 1 is simulated: f:10: <weights> is "60": want 2 numbers`, "phases="},
-		{withWorks(workXML(5, "50", "60,40", "<serial>true</serial>")), "duration=12s|only phase 1 is simulated: f:10: <serial>", "phases="},
+		// The warm-up is that of the first phase, even if it is disabled.
+		{edit(withWorks(workXML(5, "80", "60,40", "<warmup>3</warmup>")), ">50<", ">disabled<"), "warmup=2s\n|duration=7s\n", unknown},
+		{edit(withWorks(workXML(5, "80", "60,40"), workXML(1, "80", "60,40")), ">50<", ">disabled<"), "warmup=2s\n|phases=work-2:7s;work-3:1s\n", unknown},
 		{withWorks(strings.Repeat(workXML(1, "50", "60,40"), 999)), ";work-1000:1s\n", ""},
-		{withWorks(strings.Repeat(workXML(1, "50", "60,40"), 1000)), "duration=12s|1001 phases are enabled: want at most 1000", "phases="},
 	})
 	if got := describe(edit(withWorks(workXML(5, "50", "60,40")), ">10<", ">0<")); !strings.HasPrefix(got, `error: f:10: <time> is "0"`) {
 		t.Errorf("an error in the first phase gives\n%s", got)
@@ -76,7 +75,6 @@ func TestFlagsOverridePhases(t *testing.T) {
 		{Overrides{"workload": {"bank"}}, "work-1:12s;work-2:30s:rate=80", "do not apply to the workload bank"},
 		{Overrides{"requests": {"100"}}, "", "--requests, the file's phases do not apply"},
 		{Overrides{"clients": {"peak"}}, "", "--clients peak, the file's phases do not apply"},
-		{Overrides{"duration": {"3ms"}}, "", "--duration is too short for phase 1"},
 		{Overrides{"phases": {"a:1s"}}, "", "--phases, the file's phases do not apply"},
 	} {
 		config, err := read([]byte(text), c.flags)
@@ -91,6 +89,13 @@ func TestFlagsOverridePhases(t *testing.T) {
 		if got["phases"] != c.phases || got["duration"] != "" && got["phases"] != "" || !strings.Contains(notes, c.note) {
 			t.Errorf("%v gives %v, with the notes\n%s\nwant the phases %q, no duration, and the note %q", c.flags, got, notes, c.phases, c.note)
 		}
+	}
+}
+
+func TestDurationMustFitEveryPhase(t *testing.T) {
+	_, err := read([]byte(withWorks(workXML(30, "80", "10,40"))), Overrides{"duration": {"3ms"}})
+	if err == nil || !strings.Contains(err.Error(), "--duration is too short for phase 1") {
+		t.Errorf("got %v, want a refusal of the duration", err)
 	}
 }
 
