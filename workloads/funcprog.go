@@ -67,9 +67,9 @@ type FuncWorkload struct {
 // ErrRollback is what a program returns when its own logic says no.
 var ErrRollback = errors.New("rolled back by the program")
 
-// ErrProgram is what a workload's check returns when nothing was done for the programs' own mistakes:
-// that says nothing of the protocol.
-var ErrProgram = errors.New("every script execution failed")
+// ErrProgram is what a workload's check returns if most programs failed by their own mistakes,
+// which says nothing about the protocol.
+var ErrProgram = errors.New("most script executions failed")
 
 // Priority implements txnproto.Prioritized.
 func (w *FuncWorkload) Priority(c txnproto.ClassID) txnproto.Priority {

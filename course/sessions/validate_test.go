@@ -116,6 +116,20 @@ func TestPortableExpressionsAreAccepted(t *testing.T) {
 	}
 }
 
+func TestSettingsWithoutAnEffectAreAccepted(t *testing.T) {
+	for _, text := range []string{
+		"A: set statement_timeout = 0; set idle_in_transaction_session_timeout = 0; select n from public.t",
+		"A: set search_path = other, public; select n from t",
+		"set search_path = app, pg_catalog; create table u (n int); insert into u values (10); A: set search_path = app; select n from app.u",
+		// Sessions measure no time.
+		"create unlogged table u (n int); A: set synchronous_commit = off; insert into u values (10); select n from u",
+	} {
+		if got := outcomeOf(t, "postgres", text); got != "[[10]] " {
+			t.Errorf("%s: got %q", text, got)
+		}
+	}
+}
+
 func TestSetLocalEndsWithItsTransaction(t *testing.T) {
 	const text = `A: begin; set local lock_timeout = 1; commit;
 B: begin; delete from t; A: delete from t; B: select pg_sleep(1); rollback; A: select count(*) from t`

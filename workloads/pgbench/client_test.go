@@ -1,11 +1,14 @@
 package pgbench
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/txnproto"
+	"interleave/workloads"
 )
 
 const counting = "\\set scale :scale + 1\ninsert into t (v) values (:scale);\n"
@@ -60,9 +63,44 @@ func TestRefusedCommands(t *testing.T) {
 		`select v from t:scale`:                 ":scale is part of a name or number",
 		`\set a abs(,1)`:                        "syntax error",
 		`\set a 5 -- five`:                      "an expression cannot contain a comment",
+		`set local synchronous_commit = off`:    "synchronous_commit = off is not supported: want on",
 	} {
 		if _, err := newDriver(t, script); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", script, err, want)
+		}
+	}
+}
+
+func TestUnloggedTableCanOnlyBeRead(t *testing.T) {
+	const schema = "set synchronous_commit = off; set statement_timeout = '1min'; create unlogged table u (n int); create table t (n int)"
+	for script, refused := range map[string]bool{
+		"table u": false,
+		"set synchronous_commit = on; update t set n = 1":       false,
+		"update u set n = 1":                                    true,
+		"with d as (delete from u returning n) select n from d": true,
+	} {
+		_, err := New(Options{Schema: File{Text: schema}, Scripts: []File{{"f", script, 1}}})
+		if (err != nil) != refused || refused && !strings.Contains(err.Error(), "the unlogged table u") {
+			t.Errorf("%s: got %v, want refused = %v", script, err, refused)
+		}
+	}
+}
+
+func TestScriptsThatMostlyFailByTheirOwnFault(t *testing.T) {
+	const lookup = "\\set a random(1, %d)\nselect i from generate_series(1, 10) i where i = :a \\gset"
+	for _, c := range []struct {
+		keys       int
+		lockErrors int // which a serial run does not have
+		fails      bool
+	}{{keys: 100, fails: true}, {keys: 12}, {keys: 10, lockErrors: 1000}} {
+		d := mustDrive(t, fmt.Sprintf(lookup, c.keys))
+		var p txnproto.Program
+		for range 100 {
+			p = d.request(p)
+		}
+		d.w.failed += c.lockErrors
+		if err := d.w.checkFailures(); errors.Is(err, workloads.ErrProgram) != c.fails {
+			t.Errorf("%+v: got %v", c, err)
 		}
 	}
 }

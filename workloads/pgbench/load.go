@@ -109,6 +109,9 @@ func (w *Workload) load(dialect *sql.Dialect) (read int, err error) {
 			if err != nil {
 				return nil, refused.Unless(t.Explain(f.Name, err))
 			}
+			if st != nil && st.SkipsLog != nil {
+				refused.Add(f.Name, t, st.SkipsLog)
+			}
 			if refused.Len() == 0 {
 				read++
 			}

@@ -50,6 +50,7 @@ type Workload struct {
 	sharing  map[txnproto.ClientID]int  // how many clients use each generator
 
 	done   int    // transactions
+	passed int    // requests that have reached the end of their script
 	failed int    // requests that a mistake or an error has ended
 	first  string // of the errors
 
@@ -253,7 +254,24 @@ func (w *Workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
 		r.before.copy(&r.now)
 		return txnproto.AfterAnother
 	}
+	w.passed++
 	return txnproto.AfterEnd
+}
+
+// checkFailures returns an error if nothing succeeded, or if most scripts failed by their own fault, so that they also do when the
+// clients take turns. Errors that concurrency causes, such as those of NOWAIT or of a race for a key, are a result.
+func (w *Workload) checkFailures() error {
+	if w.failed <= w.passed {
+		return nil
+	}
+	executions := w.failed + w.passed
+	if w.done > 0 {
+		serial, err := w.SerialFailures(w.dialect.Name, len(w.clients), executions)
+		if err != nil || 2*serial <= executions {
+			return err
+		}
+	}
+	return fmt.Errorf("%w (%d of %d); first error: %s", workloads.ErrProgram, w.failed, executions, w.first)
 }
 
 // check asks whether the final state is as it must be.
@@ -261,8 +279,8 @@ func (w *Workload) check(final txnproto.View) error {
 	if w.oversized != nil {
 		return w.oversized
 	}
-	if w.done == 0 && w.failed > 0 {
-		return fmt.Errorf("%w; first error: %s", workloads.ErrProgram, w.first)
+	if err := w.checkFailures(); err != nil {
+		return err
 	}
 	if err := w.db.CheckConstraints(final); err != nil {
 		return fmt.Errorf("the final state violates a constraint: %w", err)

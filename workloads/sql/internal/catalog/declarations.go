@@ -18,6 +18,7 @@ type declarations struct {
 	EventTriggers []string
 	RefusedTypes  map[string]bool
 
+	Schema             string   // the first in the search_path of the schema file, or ""
 	Loading            bool     // a schema file is being loaded
 	ForeignKeysOff     bool     // foreign-key checks are turned off
 	PendingForeignKeys []func() // each function puts a postponed foreign key into effect

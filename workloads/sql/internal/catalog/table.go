@@ -14,7 +14,8 @@ import (
 
 // Table is the definition of a table, with the statistics that planning and checking need.
 type Table struct {
-	Schema          string // the schema name in CREATE TABLE, or ""
+	Schema          string // the schema that it was created in, or "" for the default one
+	Unlogged        bool
 	Name            string
 	Columns         []Column
 	Key             Index // the primary index, which stores the rows

@@ -27,9 +27,9 @@ func (c *Compiler) checkSchema(t *catalog.Table, schema string) {
 
 // CreateTable runs CREATE TABLE.
 func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
-	name := n.Relation.Relname
+	name, schema := n.Relation.Relname, cmp.Or(n.Relation.Schemaname, c.DB.Declared.Schema)
 	if t := c.DB.Table(name); t != nil {
-		c.checkSchema(t, n.Relation.Schemaname)
+		c.checkSchema(t, schema)
 		if n.IfNotExists {
 			return
 		}
@@ -39,7 +39,7 @@ func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 		c.Log.StopIfRefused() // a partition has already been refused
 		c.Unsupported("", "table inheritance")
 	}
-	t := &catalog.Table{Name: name, Schema: n.Relation.Schemaname}
+	t := &catalog.Table{Name: name, Schema: schema, Unlogged: sqltext.OutlineOf(c.Text).Has("^ create unlogged")}
 	c.DB.Declared.SetCollation(t, ast.Option(n.Options, sqlgrammar.Collation))
 	var elements []Element
 	for _, e := range ast.Items(n.TableElts) {

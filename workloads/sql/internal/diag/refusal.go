@@ -10,6 +10,11 @@ func Refusal(at int, feature string) *Error {
 	return &Error{Code: NotSupported, Text: feature + RefusalSuffix, At: at}
 }
 
+// RefusalWanting is Refusal with what to write instead, in place of the reference to the manual.
+func RefusalWanting(at int, feature, want string) *Error {
+	return &Error{Code: NotSupported, Text: feature + " is not supported: want " + want, At: at}
+}
+
 // IsRefusal reports whether the error comes from a limitation of the simulator, as opposed to one that a
 // server would raise.
 func IsRefusal(e *Error) bool {

@@ -29,6 +29,8 @@ type Statement struct {
 	Autocommit *bool             // the value of SET autocommit, or nil
 	Define     func()            // runs DDL
 	NamedLock  string            // "LOCK TABLE", or the advisory lock function that the statement calls
+	// SkipsLog is set if the statement lets a commit finish without a log write. It is a refusal wherever time is measured.
+	SkipsLog *diag.Error
 
 	plan.Info
 	Deviations []diag.Deviation

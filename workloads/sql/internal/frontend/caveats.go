@@ -25,7 +25,7 @@ func (c *statementParser) checkTokens() {
 		case comment && at > 0 && len(t.Text) > 2 && t.Text[0] == '-' && (diag.IsWordByte(t.Text[2]) || strings.IndexByte("(:`", t.Text[2]) >= 0):
 			c.RefuseOn(diag.InnoDB, "--", "-- without a following space")
 		case comment && strings.HasPrefix(t.Text, "/*+"):
-			c.Caveat(diag.InnoDB, "optimizer hints in comments are ignored")
+			c.RefuseOn(diag.InnoDB, "/*+", "an optimizer hint in a comment, unlike FORCE INDEX,")
 		case t.Kind == sqltext.Quoted && strings.HasSuffix(t.Text, " '") && strings.Trim(t.Text, " '") != "":
 			c.Caveat(diag.InnoDB, "trailing spaces count in comparisons and keys; most of the servers' collations ignore them")
 		}

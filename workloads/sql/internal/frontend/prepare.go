@@ -2,10 +2,13 @@ package frontend
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/workloads/sql/internal/ast"
+	"interleave/workloads/sql/internal/catalog"
 	"interleave/workloads/sql/internal/ddl"
 	"interleave/workloads/sql/internal/diag"
 	"interleave/workloads/sql/internal/exec"
@@ -23,7 +26,9 @@ func (d *Database) Prepare(t diag.Source) (s *exec.Statement, err *diag.Error) {
 	if d.blankComments(s) {
 		return s, nil
 	}
-	c.statement(s, c.parser.parse(s))
+	tree := c.parser.parse(s)
+	c.statement(s, tree)
+	c.findUnlogged(s, tree)
 	c.parser.checkTokens()
 	s.Deviations = d.log.Deviations
 	s.Query.CheckSeries()
@@ -78,6 +83,25 @@ func (c *statementCompiler) statement(s *exec.Statement, n nodes.Node) {
 		c.Log.StopIfRefused()
 	}
 }
+
+// findUnlogged sets s.SkipsLog if s may write an unlogged table. A schema can have such a table as long as it is only read.
+func (c *statementCompiler) findUnlogged(s *exec.Statement, tree nodes.Node) {
+	if s.OnlyReads() || !slices.ContainsFunc(c.db.Tables, func(t *catalog.Table) bool { return t.Unlogged }) {
+		return
+	}
+	ast.Walk(tree, func(n nodes.Node) {
+		r, ok := n.(*nodes.RangeVar)
+		if !ok {
+			return
+		}
+		if t := c.db.Table(r.Relname); t != nil && t.Unlogged {
+			s.SkipsLog = diag.RefusalWanting(c.Find(t.Name), "a write with the unlogged table "+t.Name, "CREATE TABLE without UNLOGGED"+withoutLog)
+		}
+	})
+}
+
+// withoutLog ends the advice of a refusal in exec.Statement.SkipsLog.
+const withoutLog = "; with the setting fsync at 0s, no commit waits for a sync"
 
 // commonStatement compiles a query, a write or a session statement, and refuses any other.
 func (c *statementCompiler) commonStatement(s *exec.Statement, n nodes.Node) {

@@ -1,6 +1,7 @@
 package frontend
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/workloads/sql/internal/ast"
+	"interleave/workloads/sql/internal/catalog"
 	"interleave/workloads/sql/internal/diag"
 	"interleave/workloads/sql/internal/exec"
 	"interleave/workloads/sql/internal/value"
@@ -66,17 +68,37 @@ func (c *commandCompiler) set(s *exec.Statement, n *nodes.VariableSetStmt) {
 		c.setDeadlockTimeout(s, n, name)
 	case "enable_indexscan", "enable_indexonlyscan", "enable_bitmapscan", "enable_seqscan":
 		c.setPlanner(s, n, name, text)
-	case "statement_timeout":
-		c.RefuseIf(c.milliseconds(n, name, 0) > 0, name, name)
-	case "idle_in_transaction_session_timeout":
-		if c.milliseconds(n, name, 0) > 0 {
-			c.Caveat(diag.AllSystems, "SET "+name+" is ignored")
+	case "statement_timeout", "idle_in_transaction_session_timeout", "idle_session_timeout", "transaction_timeout":
+		if c.milliseconds(n, name, 0) > 0 && !c.db.Declared.Loading {
+			panic(diag.RefusalWanting(c.Find(name), name+" = "+text, "0, or lock_timeout to limit a wait for a lock"))
 		}
-	case "synchronous_commit", "search_path":
-		c.Caveat(diag.AllSystems, "SET "+name+" is ignored")
+	case "synchronous_commit":
+		if !resets(n) && !slices.Contains([]string{"on", "true", "yes", "1"}, strings.ToLower(text)) {
+			s.SkipsLog = diag.RefusalWanting(c.Find(name), name+" = "+text, "on"+withoutLog)
+		}
+	case "search_path":
+		c.setSearchPath(n)
 	case "client_min_messages", "application_name":
 	default:
 		c.Unsupported(n.Name, "SET "+n.Name)
+	}
+}
+
+// setSearchPath compiles SET search_path. In a schema file, it places the tables that follow. Table names are unique,
+// so elsewhere it has no effect, unless it leads to other tables than those that exist.
+func (c *commandCompiler) setSearchPath(n *nodes.VariableSetStmt) {
+	var path []string
+	for _, item := range ast.Items(n.Args) {
+		if schema := ast.ConstText(item); schema != "$user" {
+			path = append(path, schema)
+		}
+	}
+	inPath := func(t *catalog.Table) bool { return slices.Contains(path, cmp.Or(t.Schema, "public")) }
+	switch {
+	case c.db.Declared.Loading:
+		c.db.Declared.Schema = cmp.Or(path...)
+	case path != nil && !slices.ContainsFunc(c.db.Tables, inPath):
+		panic(diag.RefusalWanting(c.Find("search_path"), "search_path = "+strings.Join(path, ", "), "a schema that a table was created in"))
 	}
 }
 
@@ -89,11 +111,13 @@ func (c *commandCompiler) levelNamed(setting, text string) txnproto.Level {
 	return l
 }
 
-// noteSetupSetting adds a caveat for a setting in the schema that was probably meant for the clients. It
+// noteSetupSetting refuses or notes a setting in the schema that was probably meant for the clients. It
 // ignores the preamble of pg_dump.
 func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 	switch strings.ToLower(n.Name) {
 	case "client_min_messages", "application_name", "search_path", "journal_mode":
+	case "default_transaction_isolation", "session characteristics": // No dump has these, and a lone session gains nothing from them.
+		panic(diag.RefusalWanting(0, "a default isolation level in the setup", "it in each session or script"))
 	default:
 		if settingValue(n) != "0" {
 			c.SchemaCaveat(diag.AllSystems, `"`+sqltext.Excerpt(c.Text)+`" in the setup does not affect other sessions`)

@@ -28,6 +28,9 @@ func (c *commandCompiler) setLockTimeout(s *exec.Statement, n *nodes.VariableSet
 		d = time.Duration(seconds) * time.Second
 	}
 	disables := d == 0 && !resets(n)
+	if disables && name != "lock_timeout" && !c.db.Declared.Loading { // MariaDB then does not wait, and MySQL waits for a second.
+		panic(diag.RefusalWanting(c.Find(name), name+" = 0", "at least 1, or NOWAIT in the statement"))
+	}
 	if disables {
 		c.SettingCaveat(diag.InnoDB|diag.SQLite, zeroTimeoutCaveat, false)
 	}

@@ -112,8 +112,12 @@ func (c *Checker) CheckRelation(n *nodes.RangeVar) {
 	switch t := c.db.Table(n.Relname); {
 	case slices.Contains([]string{"pg_catalog", "information_schema", "performance_schema", "mysql", "sys"}, n.Schemaname):
 		c.ReportIf(true, n.Schemaname, "system table "+n.Schemaname+"."+n.Relname)
-	case t != nil && n.Schemaname != "" && n.Schemaname != cmp.Or(t.Schema, "public"):
-		c.Caveat(diag.AllSystems, "schema names are ignored: "+n.Schemaname+"."+t.Name+" is read as "+t.Name)
+	case t == nil, n.Schemaname == "":
+	case t.Schema == "" && c.Dialect.System != diag.Postgres:
+		t.Schema = n.Schemaname // The dumps of MySQL and SQLite need not name their database.
+	case n.Schemaname != cmp.Or(t.Schema, "public"):
+		feature := n.Schemaname + "." + t.Name + " beside " + cmp.Or(t.Schema, "public") + "." + t.Name
+		c.Log.Refuse(diag.RefusalWanting(c.Find(n.Schemaname), feature, "the schema that the table was created in, or another name for a second table"))
 	}
 }
 
