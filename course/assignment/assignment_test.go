@@ -125,6 +125,7 @@ func TestErrorsHaveTheirLine(t *testing.T) {
 		item + "    expect: T1 reads x = 0":                             "want a schedule with values",
 		"run: {distribution: uniform, clients: [1, 2]}":                 "several configurations",
 		"run: {protocol: ./x.py}":                                       "only the command line can name code",
+		"run: {seed: auto}":                                             "seed: auto is not allowed",
 		"run: {protocol: 2pl}":                                          "protocol is not allowed",
 		"run: {distribution: uniform, history: h.jsonl}":                "writes no files",
 		"run: {distribution: uniform, check: false}":                    "could win",

@@ -87,6 +87,9 @@ func (a *Assignment) checkRuns() error {
 			return fmt.Errorf("%s is not allowed: want settings that apply to every submission, which is the protocol", name)
 		}
 	}
+	if given.HasAutoSeeds() {
+		return errors.New("seed: auto is not allowed, because each submission runs alone: want seeds such as 1..3")
+	}
 	s, runs, err := a.expand(standIn)
 	if err == nil && given.Texts("distribution") == nil && slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Get("distribution") != runs[0].Get("distribution") }) {
 		a.choosesKeys = true
