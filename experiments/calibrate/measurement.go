@@ -117,8 +117,27 @@ func readTable(name, text string, source Source, o Options) (*table, error) {
 	if empty != nil {
 		t.notes.add("ignoring rows without a measurement: " + units.Values(empty))
 	}
+	t.notePlaceholders(cells.Rows, empty)
 	t.keepStarvationRule()
 	return t, t.deriveAbortRates()
+}
+
+// isPlaceholder reports whether a cell such as n/a says that a metric has no value. C prints 0.0/0 as -nan.
+func isPlaceholder(cell string) bool { return cell != "" && sheet.IsBlank(cell) || cell == "-nan" }
+
+// notePlaceholders names the rows that a metric leaves out, apart from the empty ones, which have no measurement at all.
+func (t *table) notePlaceholders(rows []sheet.Row, empty []string) {
+	for i, c := range t.columns {
+		var numbers []string
+		for _, row := range rows {
+			if n := strconv.Itoa(row.Number); c.role == metricColumn && isPlaceholder(row.Cells[i]) && !slices.Contains(empty, n) {
+				numbers = append(numbers, n)
+			}
+		}
+		if numbers != nil {
+			t.notes.add(fmt.Sprintf("ignoring %s in the rows where it has no value: %s", c.heading, units.Values(numbers)))
+		}
+	}
 }
 
 // keepStarvationRule predicts the starved share by the rule that measured it. The commands in our own tables name
@@ -206,7 +225,7 @@ func (m *measurement) read(h *header, c *column, i int) error {
 			return nil
 		}
 		return cmp.Or(err, m.add(settings))
-	case sheet.IsBlank(cell), cell == "-nan": // as C prints 0.0/0
+	case isPlaceholder(cell):
 	case c.role == metricColumn:
 		m.values[c.metric], err = c.valueOf(number)
 	default:
