@@ -47,6 +47,12 @@ func TestPhasesHaveOneCanonicalForm(t *testing.T) {
 	}
 }
 
+func TestPhaseNamesMayHaveCombiningMarks(t *testing.T) {
+	if err := New().Set("phases", "cafe\u0301:1s;बिक्री:1s;ลดราคา:1s"); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestPhaseHasTheRunsOtherSettings(t *testing.T) {
 	for _, c := range []struct{ settings, setting, first, second string }{
 		{"theta=0.3 phases=a:1s;b:1s:theta=0.9", "theta", "0.3", "0.9"},

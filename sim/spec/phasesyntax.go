@@ -146,7 +146,7 @@ type phaseParser struct {
 	names []string // loadOfPhase, and the parameters of all workloads
 }
 
-var phaseName = lazyregexp.New(`^[\pL\pN_-]{1,40}$`)
+var phaseName = lazyregexp.New(`^[\pL\pM\pN_\x{200c}\x{200d}-]{1,40}$`)
 
 func (pp phaseParser) phase(text string) (phase, error) {
 	fields := append(strings.SplitN(text, ":", 3), "")
