@@ -103,3 +103,20 @@ func TestViolationFailsOnlyUnderIsolation(t *testing.T) {
 		t.Error("a violation without isolation fails")
 	}
 }
+
+func TestOnlyADeadlockFailsAScriptThatEndsBlocked(t *testing.T) {
+	const start = `create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);
+		A: begin; A: update t set n = 1 where id = 1; B: begin; B: update t set n = 1 where id = 2; A: update t set n = 2 where id = 2;`
+	const cycle = "B: update t set n = 2 where id = 1;"
+	for rest, want := range map[string]string{ // order: the cases are independent
+		"": "", "C: update t set n = 3 where id = 1;": "", cycle: "A B", cycle + "C: begin; A: commit; B: commit;": "A B",
+	} {
+		a, err := Solve(&Request{Text: start + rest, Protocols: "2pl", Params: []string{"detect=off"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(a.Interleavings[0][0].Deadlocked, " "); got != want || a.Failed != (want != "") {
+			t.Errorf("%q: deadlocked %q, failed %t: want %q", rest, got, a.Failed, want)
+		}
+	}
+}

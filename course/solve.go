@@ -8,7 +8,9 @@ import (
 	"interleave/course/exercise"
 	"interleave/course/repcrec"
 	"interleave/internal/base/exit"
+	"interleave/sim/spec"
 	"interleave/sim/stepwise/textbook"
+	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/schedule"
 	"interleave/txnproto/schedule/notation"
 )
@@ -113,7 +115,11 @@ func (a *Answer) runSchedule(in *Input) error {
 			continue
 		}
 		a.Simulated = append(a.Simulated, x.Simulated)
-		a.Failed = a.Failed || !x.Simulated.Kept || x.Simulated.Stuck
+		// One abort does not show starvation, so the conformance suite repeats the conflict.
+		if p, _ := spec.ProtocolNamed(name); p != nil && p.System == nil && x.Simulated.AbortsOlder() {
+			x.Simulated.Starves = suite.Starves(p, params[name])
+		}
+		a.Failed = a.Failed || !x.Simulated.Kept || x.Simulated.Stuck || x.Simulated.Starves
 	}
 	switch {
 	case len(params[textbook.CommitBit]) > 0:

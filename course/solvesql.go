@@ -96,10 +96,10 @@ func omissionNote(protocols []string, reason string) Note {
 	return Note{Text: fmt.Sprintf("%s %s omitted: %s", strings.Join(protocols, ", "), verb, head), Detail: list, Long: true}
 }
 
-// sessionsFailed reports whether a run violated its isolation level or a constraint. Without isolation, a
+// sessionsFailed reports whether a run deadlocked, or violated its isolation level or a constraint. Without isolation, a
 // violated constraint is an expected anomaly, as in simulate run.
 func sessionsFailed(r *sessions.Result) bool {
-	return !r.Kept || r.Violation != "" && r.Promised != history.NoLevel.String()
+	return !r.Kept || r.Deadlocked != nil || r.Violation != "" && r.Promised != history.NoLevel.String()
 }
 
 // firstRefusal returns the first error of a list of refusals, or err itself if it is not such a list.

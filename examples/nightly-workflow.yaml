@@ -1,4 +1,5 @@
-# A GitHub Actions workflow for the nightly job; see docs/guides/nightly.md. Copy it to .github/workflows.
+# A GitHub Actions workflow for the nightly job; see docs/guides/nightly.md. Copy it to .github/workflows,
+# and start it once by hand to record the baseline.
 name: nightly
 on:
   schedule: [{cron: '0 2 * * *'}]
@@ -16,7 +17,10 @@ jobs:
       - uses: actions/setup-go@v7
         with: {go-version-file: go.mod}
       - uses: actions/cache/restore@v6
+        id: cache
         with: {path: nightly, key: 'nightly-${{ github.run_id }}-${{ github.run_attempt }}', restore-keys: nightly-}
+      - if: github.event_name == 'schedule' && !steps.cache.outputs.cache-matched-key
+        run: echo '::error::The cache has no baseline. Start this workflow by hand to record one.' && exit 1
       - if: inputs.accept
         env: {REASON: '${{ inputs.accept }}'}
         run: go run ./scripts/nightly -accept "$REASON"

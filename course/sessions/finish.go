@@ -8,6 +8,7 @@ import (
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
+	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
 	"interleave/workloads/sql/sqltext"
 )
@@ -19,6 +20,9 @@ func (r *run) finish() error {
 		if s.conn.Open() {
 			result.Open = append(result.Open, s.name())
 		}
+	}
+	if result.Deadlocked = r.deadlocked(); result.Deadlocked != nil {
+		result.Impossible = false // The deadlock is the outcome, whatever was to follow.
 	}
 	r.drain()
 	if r.refusal != nil {
@@ -37,6 +41,31 @@ func (r *run) finish() error {
 	}
 	r.checkHistory()
 	return r.queryFinalState()
+}
+
+// deadlocked names the blocked sessions that do not wait, directly or through others, for an idle one. A script may
+// well end while a session waits for a transaction that has merely not been ended.
+func (r *run) deadlocked() (names []string) {
+	proceeds := func(s *session) bool { return s.idle() && s.conn.Open() }
+	released := map[*session]bool{}
+	for range r.sessions {
+		for _, s := range r.sessions {
+			// A blocker is unknown if the protocol names none, and outdated if it has ended since.
+			blockers := slices.DeleteFunc(slices.Clone(r.sessions), func(b *session) bool {
+				return !slices.Contains(s.conflict.Txns(false), schedule.Txn(b.id)) || b.idle() && !b.conn.Open()
+			})
+			if len(blockers) == 0 {
+				blockers = r.sessions
+			}
+			released[s] = proceeds(s) || !s.idle() && slices.ContainsFunc(blockers, func(b *session) bool { return released[b] })
+		}
+	}
+	for _, s := range r.sessions {
+		if !s.idle() && !released[s] {
+			names = append(names, s.name())
+		}
+	}
+	return names
 }
 
 // drain closes the clients, and runs the event loop until their transactions have ended.

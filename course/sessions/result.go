@@ -71,6 +71,8 @@ type Result struct {
 	// The run ends at that step.
 	Impossible bool     `json:"impossible,omitempty"`
 	Open       []string `json:"open,omitempty"` // sessions with a transaction that was never ended
+	// Deadlocked has the sessions that are still blocked at the end, and that no commit of another session can release.
+	Deadlocked []string `json:"deadlocked,omitempty"`
 	Final      []Table  `json:"final"`
 	// Promised and Found are isolation levels; Kept is set if the history checker has found no anomaly that
 	// the promised level forbids.

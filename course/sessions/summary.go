@@ -19,13 +19,16 @@ func (r *Result) Summary() string {
 	for _, t := range r.Final {
 		parts = append(parts, t.Name+" "+t.compact())
 	}
-	parts = append(parts, r.failures()...)
+	parts = slices.Concat(parts, r.deadlock(), r.failures())
 	parts = append(parts, unique(r.Anomalies)...)
 	return input.Printable(strings.Join(parts, "; "))
 }
 
 // Brief says whether an anomaly happens, is prevented, or ends in an error.
 func (r *Result) Brief() string {
+	if r.Deadlocked != nil {
+		return "deadlocked"
+	}
 	for i := range r.Events {
 		if e := &r.Events[i]; e.Error != "" {
 			return "error " + e.Code
@@ -75,6 +78,14 @@ func (r *Result) Saw(session string) string {
 		}
 	}
 	return session + " sees " + input.Printable(strings.Join(all, ", then "))
+}
+
+// deadlock returns an item for the sessions that are deadlocked, if there are any.
+func (r *Result) deadlock() []string {
+	if r.Deadlocked == nil {
+		return nil
+	}
+	return []string{"deadlocked: " + strings.Join(r.Deadlocked, ", ")}
 }
 
 // failures lists the first error of each transaction, sorted by code.

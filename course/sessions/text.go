@@ -43,6 +43,9 @@ func (r *Result) text(s *Script, style layout.Styler) string {
 		}
 	}
 	t.Line("")
+	if r.Deadlocked != nil {
+		field("deadlocked", style.Bad(strings.Join(r.Deadlocked, ", "))+" (blocked for ever)")
+	}
 	if len(r.Open) > 0 {
 		field("rolled back", strings.Join(r.Open, ", ")+" (transaction still open at the end of the script)")
 	}
@@ -54,6 +57,8 @@ func (r *Result) text(s *Script, style layout.Styler) string {
 	switch found := strings.Join(r.AnomalyNames(), ", "); {
 	case !r.Kept:
 		field("anomalies", fmt.Sprintf("%s (%s: %s guarantees %s)", found, style.Bad("isolation check failed"), r.Protocol, r.Promised))
+	case found == "" && r.Deadlocked != nil:
+		field("anomalies", "undecided, because the script could not finish")
 	case found == "":
 		field("anomalies", "none (equivalent to a serial execution)")
 	case r.Promised == history.NoLevel.String():
@@ -201,10 +206,10 @@ func (r *Result) AnomalyNames() []string {
 // statement fails only because its transaction has already failed.
 func (e *Event) Condition() string { return e.reply().Condition() }
 
-// Errors lists the failed statements, such as "B: deadlock (40P01)". It omits those
+// Errors lists an unresolved deadlock, and the failed statements, such as "B: deadlock (40P01)". It omits those
 // that fail only because their transaction has already failed.
 func (r *Result) Errors() []string {
-	var all []string
+	all := r.deadlock()
 	for i := range r.Events {
 		e := &r.Events[i]
 		text := e.Condition()

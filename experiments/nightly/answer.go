@@ -23,9 +23,6 @@ func (h *history) answer(top row) answer.Answer {
 		Sentence: strings.TrimSuffix(top.heading()+": "+top.reason(), ": "), Facts: reportjson.FactsOr(night.Facts, night.Simulator),
 		Tables: []answer.Table{resultsOf(&night, h.night(night.Baseline))}, Critical: night.Critical, Caveats: night.remarks(),
 	}
-	if len(h.entries) == 1 && !top.failed() { // Nothing has been compared yet.
-		a.Sentence = "The first night is the baseline"
-	}
 	switch {
 	case top.failed() || night.DetectableLoss == 0: // Releases before 0.9 did not record it.
 		a.Sentence += "."

@@ -50,12 +50,14 @@ func (n *night) compare(ctx context.Context) error {
 	r.failures(n.results)
 	r.tonight = r.view(regress.CompareNearest(n.results, n.results, n.job.Tolerance))
 	r.tonightsCaveats = r.tonight.WithUnchanged(nil, nil).Beside(caveat.Failed)
+	n.judgeStability()
 	base, last := d.baseline(), d.latest()
 	switch {
 	case d.damage != "":
 		r.announce("Baseline", "The baseline is unknown: "+d.path(historyFile)+" "+d.damage+".")
 		r.noBaseline()
 	case base == nil:
+		r.first = true
 		r.announce("Baseline", "No earlier results: these become the baseline.")
 	default:
 		n.entry.Baseline = base.ID
@@ -78,10 +80,9 @@ func (n *night) compare(ctx context.Context) error {
 	n.entry.Caveats = append(r.caveatMarks(), r.caveats().Footnotes(note.SeverityWarning)...)
 	n.entry.Critical, _ = r.tonightsCaveats.Lines(note.SeverityWarning)
 	n.entry.CaveatSentences = append(r.caveatSentences(), slices.Concat(r.caveats().Lines(note.SeverityWarning))...)
+	n.entry.Summary = strings.Join(r.briefReasons(1), "; ")
 	if !r.passes() {
 		n.entry.Findings = r.reasons()
-		unlike := r.unlike()
-		n.entry.Summary = strings.Join(append(r.briefReasons(1), unlike[:min(1, len(unlike))]...), "; ")
 	}
 	if text := n.sizer.outcome(n.results); text != "" {
 		r.inform("Run lengths", text)
@@ -100,6 +101,25 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	r.finish(&n.entry, last)
 	return nil
+}
+
+// judgeStability makes the night inconclusive if a configuration cannot rule out a regression, unless it has been
+// accepted as unstable. Such a configuration would otherwise pass every night, because it cannot get much worse.
+func (n *night) judgeStability() {
+	r := &n.report
+	lines := r.tonight.WithheldLines()
+	for i, f := range r.tonight.Withheld {
+		if slices.ContainsFunc(f.Runs, func(x *reports.Result) bool { return x.Verdict.Failed() }) {
+			continue // It fails the night, and cannot be accepted.
+		}
+		key := keyOf(f.Runs[0])
+		n.entry.Unstable = append(n.entry.Unstable, key)
+		if slices.Contains(n.dir.unstable, key) {
+			r.unguarded = append(r.unguarded, r.tonight.RunName(f.Runs[0]))
+		} else {
+			r.withheld = append(r.withheld, lines[i])
+		}
+	}
 }
 
 // compareWithBaseline compares metrics and CPU time. An unusable baseline is a finding.
@@ -156,12 +176,15 @@ func (n *night) compareAcrossVersions(title string) {
 	r.paragraph(title, otherVersion(old[0]))
 	c := comparison{title: title, ofBaseline: true, View: r.view(compareVersions(old, n.results, n.job.Tolerance))}
 	n.upgraded = repeatsAll(old, n.results) && len(c.FindingLines())+len(c.UnconfirmedLines()) == 0
-	if n.upgraded {
+	switch {
+	case n.upgraded && r.passes():
 		r.table(c)
 		r.announce(title, "Every run of the baseline is repeated exactly, so tonight's results become the baseline.")
-	} else {
+	case n.upgraded:
+		r.table(c)
+	default:
 		r.sideBySide(c)
-		r.replaceBaseline("the baseline is from an incompatible version", "Regressions cannot be detected against this baseline.")
+		r.replaceBaseline("the model has changed since version "+input.Printable(old[0].Version)+" of the baseline", "Regressions cannot be detected against this baseline.")
 		r.dropped = c.Unpaired
 	}
 }
@@ -296,15 +319,16 @@ func (n *night) compareWithPrevious(e *entry) {
 		r.paragraph(title, otherVersion(old[0]))
 		return
 	}
+	if e.Verdict != passed && e.Baseline == n.entry.Baseline && n.baseline != nil {
+		n.nameFixed(old)
+	}
 	matches := match(old, n.results)
 	if matches == nil {
 		return
 	}
 	rep := regress.CompareMatched(matches, n.job.Tolerance)
-	if rep.Worse() && r.findings == nil || rep.Inconclusive() && r.passes() {
-		if slices.ContainsFunc(rep.Findings, func(f regress.Finding) bool { return f.Kind == regress.DifferentWork }) {
-			r.announce(title, "That night did different work, so its results are not comparable.")
-		} else {
+	if rep.Worse() && r.findings == nil || rep.Inconclusive() && !r.inconclusive && r.findings == nil {
+		if e.Verdict == passed { // What a rejected change has gained is no loss when it is undone.
 			r.announce(title, "That night had better results, but they were not a confirmed improvement.")
 		}
 		return
@@ -313,6 +337,32 @@ func (n *night) compareWithPrevious(e *entry) {
 	if rep.Findings != nil { // this range is narrower than the baseline's
 		r.suspect = &suspectRange{since: e, title: label, settings: runset.Arguments(rep.Findings[0].Command)}
 	}
+}
+
+// nameFixed lists the configurations that failed in old, the results of the previous night, and that pass tonight.
+func (n *night) nameFixed(old []*reports.Result) {
+	r := &n.report
+	matches := n.baseline.match(old)
+	if matches == nil {
+		return
+	}
+	for i := range matches {
+		matches[i].Regressed = n.dir.regressed[keyOf(matches[i].New.Runs[0])]
+	}
+	passing := map[string]bool{}
+	for _, m := range n.baseline.match(n.results) {
+		passing[keyOf(m.New.Runs[0])] = true
+	}
+	for _, c := range r.sinceBaseline() {
+		for _, f := range slices.Concat(c.Findings, c.Unconfirmed, c.Withheld) {
+			if f.Runs != nil {
+				passing[keyOf(f.Runs[0])] = false
+			}
+		}
+	}
+	was := regress.CompareMatched(matches, n.job.Tolerance)
+	was.Findings = slices.DeleteFunc(was.Findings, func(f regress.Finding) bool { return !passing[keyOf(f.Runs[0])] })
+	r.fixed = r.view(was).FixedLines()
 }
 
 // repeatsAll reports whether every old result has a run tonight with the same events and written values. Early

@@ -3,10 +3,13 @@ package nightly
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/regress"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -40,6 +43,22 @@ func (j *Job) keepDefaults(base *entry) (release string, err error) {
 		return "", nil
 	}
 	return release, nil
+}
+
+// keepTolerance gives the job the tolerance of the night base, unless it has its own. base may be nil.
+func (j *Job) keepTolerance(base *entry) error {
+	if base == nil || base.Tolerance == nil || !j.KeepTolerance {
+		return nil
+	}
+	j.Tolerance.Default = *base.Tolerance
+	for _, name := range slices.Sorted(maps.Keys(base.Tolerances)) {
+		m, err := result.KnownMetrics().Parse(name)
+		if err != nil {
+			return fmt.Errorf("tolerance of the baseline: %w; give --tolerance, and accept that night", err)
+		}
+		j.Tolerance.Metrics = append(j.Tolerance.Metrics, regress.MetricTolerance{Metric: m, Share: base.Tolerances[name]})
+	}
+	return nil
 }
 
 // release returns the version that a spec without one had in that night, or "" if it is unknown.

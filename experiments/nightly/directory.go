@@ -224,7 +224,7 @@ func (d *directory) commit(e entry, r *report, files map[string][]*reports.Resul
 // acceptLatest makes the latest night the baseline.
 func (d *directory) acceptLatest(reason string, now time.Time) error {
 	last := d.latest()
-	return d.append(entry{Version: historyVersion, Time: timestamp(now), ID: last.ID, Accepted: reason, Simulator: last.Simulator, Commit: last.Commit})
+	return d.append(entry{Version: historyVersion, Time: timestamp(now), ID: last.ID, Accepted: reason, Simulator: last.Simulator, Commit: last.Commit, Unstable: last.Unstable})
 }
 
 // newID names a night by its time and commit, and numbers further nights of the same second.

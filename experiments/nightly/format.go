@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/regress"
 	"interleave/reports/render/changes"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
@@ -93,7 +94,7 @@ func (r *report) summary(limit int) string {
 	return b.String()
 }
 
-// briefReasons returns the reasons for the verdict. It only counts those that the comparisons show.
+// briefReasons returns the reasons for the verdict. Each list has a few entries, and counts the others.
 func (r *report) briefReasons(limit int) []string {
 	var lines []string
 	shown := min(len(r.failed), (limit+1)/2)
@@ -103,13 +104,33 @@ func (r *report) briefReasons(limit int) []string {
 	if more := len(r.failed) - shown; more > 0 {
 		lines = append(lines, "and "+units.Plural(more, "more failed run"))
 	}
-	if n := r.regressions(); n > 0 {
-		lines = append(lines, units.Plural(n, "configuration")+" regressed since the baseline")
+	var regressed []string
+	for _, c := range r.sinceBaseline() {
+		for _, f := range c.Findings {
+			if f.Kind == regress.Regressed {
+				regressed = append(regressed, c.RunName(f.Runs[0]))
+			}
+		}
 	}
-	if n := len(r.unlike()); n > 0 {
-		lines = append(lines, units.Plural(n, "change")+" in work or stability since the baseline")
+	few := min(3, (limit+1)/2)
+	return slices.Concat(lines, named(units.Plural(len(regressed), "configuration")+" regressed since the baseline", regressed, few),
+		firstOf(r.unlike(), few), r.problems, firstOf(r.withheld, few), named("not tested", r.unguarded, few), firstOf(r.fixed, few))
+}
+
+// named returns a line that lists at most limit names, or nil if there are none.
+func named(heading string, names []string, limit int) []string {
+	if names == nil {
+		return nil
 	}
-	return append(lines, r.problems...)
+	return []string{heading + ": " + strings.Join(firstOf(names, limit), "; ")}
+}
+
+// firstOf returns at most limit items, and then one that counts the others.
+func firstOf(items []string, limit int) []string {
+	if len(items) <= limit {
+		return items
+	}
+	return append(slices.Clone(items[:limit]), fmt.Sprintf("and %d more", len(items)-limit))
 }
 
 // sinceBaseline returns the comparisons with the baseline.
@@ -117,7 +138,8 @@ func (r *report) sinceBaseline() []comparison {
 	return slices.DeleteFunc(slices.Clone(r.comparisons), func(c comparison) bool { return !c.ofBaseline })
 }
 
-// unlike describes the configurations that do different work than the baseline, or have become unstable.
+// unlike describes the configurations that do different work than the baseline, have become unstable or have
+// lost a guarantee.
 func (r *report) unlike() (lines []string) {
 	for _, c := range r.sinceBaseline() {
 		lines = append(lines, c.UnlikeLines()...)
@@ -166,8 +188,11 @@ func (r *report) junit() (string, error) {
 	for _, x := range r.failed {
 		problems = append(problems, "FAILED  "+r.job.command(x.Command))
 	}
-	suite.Stdout = strings.Join(r.caveatSentences(), "\n")
-	suite.AddCheck("nightly", "checks and baseline", problems)
+	suite.Stdout = strings.Join(slices.Concat(r.fixed, r.caveatSentences()), "\n")
+	if r.first {
+		suite.Stdout = r.verdict().heading + "\n" + suite.Stdout
+	}
+	suite.AddCheck("nightly", "checks and baseline", problems, r.withheld)
 	for _, c := range r.comparisons {
 		if c.ofBaseline {
 			suite.Add("baseline", c.View, r.job.Exact)

@@ -149,22 +149,25 @@ func TestEveryNightStatesItsCaveatsAndThroughputs(t *testing.T) {
 	f.scaleThroughput(1)
 	steadily := f.engine
 	// The throughputs of the seeds are 1001, 1002 and 1003, so the half-width is 2.48.
-	wantText(t, f.summary(nil), "No regressions. ", "2pl under uniform keys 1,002/s ±0.2%")
-	wantText(t, f.summary(nil), "identical to the baseline", "2pl under uniform keys 1,002/s ±0.2%")
+	wantText(t, f.summary(nil), "Baseline recorded. ", "2pl under uniform keys 1,002/s ±0.2%")
+	wantText(t, f.summary(nil), "No regressions. ", "identical to the baseline", "2pl under uniform keys 1,002/s ±0.2%")
 
 	f = newFixture(t)
 	f.engine = after(steadily, func(_ spec.Run, r *reports.Result) { r.Evidence().Backlog.Grows = true })
 	const unstable = "Unstable: 2pl under uniform keys does not sustain the load"
+	wantText(t, f.summary(ErrInconclusive), "Baseline recorded, but", "INCONCLUSIVE 2pl under uniform keys", "--accept")
+	wantText(t, f.summary(ErrInconclusive), "Inconclusive", "INCONCLUSIVE 2pl under uniform keys")
+	f.accept("overloaded on purpose")
 	for range 2 {
 		text := f.summary(nil)
-		wantText(t, text, "No regressions, but the results have caveats.", "~1,002/s unstable")
+		wantText(t, text, passedInPart, "not tested: 2pl under uniform keys", "~1,002/s unstable")
 		if n := strings.Count(text, unstable); n != 1 {
 			t.Errorf("the caveat is stated %d times, want once:\n%s", n, text)
 		}
 	}
 	wantText(t, f.file("report.txt"), unstable)
 	wantText(t, f.file("report.md"), unstable)
-	wantText(t, f.file(trendFile), unstable)
+	wantText(t, f.file(trendFile), unstable, "<h1>"+passedInPart)
 	f.format = JUnit
 	text, err := f.run(t.Context())
 	must(t, err)
@@ -178,4 +181,48 @@ func TestReplacedRunsAreNotLacking(t *testing.T) {
 	if report := f.expect(ErrRegression, "replaced 3 runs"); strings.Contains(report, droppedTitle) {
 		t.Errorf("every run has a counterpart, but some are said to be dropped:\n%s", report)
 	}
+}
+
+func TestLostIsolationFailsUntilItIsFixedOrAccepted(t *testing.T) {
+	f := newFixture(t)
+	f.expect(nil)
+	sound := f.engine
+	weak := after(sound, func(_ spec.Run, r *reports.Result) { r.Isolation.Promised = "none" })
+	f.engine = weak
+	for format, want := range map[Format]string{Summary: "WEAKER", Details: "WEAKER", Markdown: "**WEAKER**", JUnit: `type="WEAKER"`} {
+		f.format = format
+		if text, err := f.run(t.Context()); !errors.Is(err, ErrRegression) || !strings.Contains(text, want) {
+			t.Errorf("got %v, want a regression with %q in:\n%s", err, want, text)
+		}
+	}
+	f.format, f.engine = Details, sound
+	f.expect(nil, "No regressions.", "FIXED  2pl")
+	f.engine = weak
+	f.expect(ErrRegression)
+	f.accept("no isolation is needed")
+	f.expect(nil)
+}
+
+func TestVerdictNamesWhatRegressedAndWhatWasFixed(t *testing.T) {
+	f := newFixture(t)
+	f.expect(nil)
+	fast := f.engine
+	f.engine = withFsync("5ms")
+	wantText(t, f.summary(ErrRegression), "1 configuration regressed since the baseline: 2pl")
+	f.engine = fast
+	text := f.summary(nil)
+	wantText(t, text, "FIXED 2pl: no longer fails (throughput")
+	if strings.Contains(text, "better results") || strings.Contains(f.summary(nil), "FIXED") {
+		t.Errorf("want only this night to report the repair, and no loss:\n%s", text)
+	}
+}
+
+func TestNightKeepsTheToleranceOfItsBaseline(t *testing.T) {
+	f := newFixture(t)
+	f.tolerance = 0.02
+	f.expect(nil)
+	f.tolerance = 0.1
+	f.expect(nil, "The tolerance is 10%.")
+	f.keepTolerance = true
+	f.expect(nil, "The tolerance is 2%.")
 }

@@ -41,7 +41,9 @@ type entry struct {
 	Edit      string    `json:"edit,omitempty"`    // the settings and files that differ from the baseline's
 	Regressed metricsOf `json:"regressed,omitempty"`
 	Improved  metricsOf `json:"improved,omitempty"` // only what new seeds have confirmed
-	Lengths   *lengths  `json:"lengths,omitempty"`
+	// Unstable has the configurations whose runs cannot rule out a regression. An acceptance has those of its night.
+	Unstable []string `json:"unstable,omitempty"`
+	Lengths  *lengths `json:"lengths,omitempty"`
 
 	Tolerances map[string]float64 `json:"tolerances,omitempty"` // of the metrics that have their own
 	Caveats    []string           `json:"caveats,omitempty"`    // of the runs and of their comparison with the baseline, a line for each kind

@@ -77,7 +77,7 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 		case semver.Compare(release, "0.3.0") >= 0: // With their defaults, these runs have the same digests today.
 			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
 		default:
-			f.expect(ErrRegression, "the baseline is from an incompatible version")
+			f.expect(ErrRegression, "the model has changed since version")
 			f.accept("upgrade")
 		}
 		f.expect(nil, "2 runs, identical to the baseline")

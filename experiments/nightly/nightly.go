@@ -30,7 +30,7 @@ import (
 var ErrRegression = errors.New("regression detected")
 
 // ErrInconclusive is the outcome of a recorded night without findings in which a metric is much
-// worse, but the runs cannot confirm a regression.
+// worse, but the runs cannot confirm a regression, or in which some runs cannot rule one out.
 var ErrInconclusive = errors.New("inconclusive comparison")
 
 // Job is the configuration of one night.
@@ -49,8 +49,10 @@ type Job struct {
 	Invocation suggest.Program // how the user starts the program
 
 	Tolerance regress.Tolerance
-	Exact     bool // a run that is not identical to the baseline's fails the night
-	Budget    int  // for the lengths of runs, in millions of operations; 0 for that of the baseline
+	// KeepTolerance replaces the values of Tolerance by those of the baseline, if there is one.
+	KeepTolerance bool
+	Exact         bool // a run that is not identical to the baseline's fails the night
+	Budget        int  // for the lengths of runs, in millions of operations; 0 for that of the baseline
 
 	Benchmark []string // arguments of simulate run for the CPU time benchmark; nil to time the runs of Spec
 	Pairs     int      // of timings; at least one
@@ -92,6 +94,10 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
+	given := j.Tolerance
+	if err := j.keepTolerance(d.baseline()); err != nil {
+		return nil, err
+	}
 	x, err := newRunner(j, d)
 	if err != nil {
 		return nil, err
@@ -109,7 +115,7 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	if n.baseline != nil { // a class that has vanished is a finding, and not a mistake in the tolerance
 		known = append(n.baseline.original(), results...)
 	}
-	if err := j.Tolerance.Check(known); err != nil {
+	if err := given.Check(known); err != nil {
 		return nil, err
 	}
 	if n.results, err = d.stage(j.Executable, results, j.Commit); err != nil {
@@ -131,7 +137,7 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := d.commit(n.entry, &n.report, n.files); err != nil || !n.upgraded {
+	if err := d.commit(n.entry, &n.report, n.files); err != nil || !n.upgraded || !n.report.passes() {
 		return &n.report, err
 	}
 	return &n.report, d.acceptLatest("upgrade to version "+sim.Version+" with identical runs", j.Now())

@@ -26,20 +26,20 @@ const smallSpec = "distribution: uniform\nreplication: quorum\ncheck: false\nreq
 
 // fixture runs nights in this process, a day apart.
 type fixture struct {
-	t                  *testing.T
-	dir, work          string
-	spec               string
-	engine             pool.Engine
-	executable         string // content of the file
-	now                time.Time
-	tolerance          float64
-	exact              bool
-	format             Format
-	budget             int
-	benchmark          []string
-	invocation, commit string
-	git                bool
-	executed           int // runs of the last night
+	t                    *testing.T
+	dir, work            string
+	spec                 string
+	engine               pool.Engine
+	executable           string // content of the file
+	now                  time.Time
+	tolerance            float64
+	exact, keepTolerance bool
+	format               Format
+	budget               int
+	benchmark            []string
+	invocation, commit   string
+	git                  bool
+	executed             int // runs of the last night
 }
 
 func newFixture(t *testing.T) *fixture {
@@ -104,7 +104,7 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 	j := Job{
 		Dir: f.dir, Spec: s, Runs: runs, Refusal: refusal, Executable: executable, Build: "build " + f.executable, Pairs: 3,
 		Pool:      pool.Pool{Engine: after(f.engine, func(spec.Run, *reports.Result) { f.executed++ }), Parallel: 1, Log: io.Discard},
-		Tolerance: regress.Uniform(f.tolerance), Exact: f.exact, Format: f.format,
+		Tolerance: regress.Uniform(f.tolerance), KeepTolerance: f.keepTolerance, Exact: f.exact, Format: f.format,
 		Budget: f.budget, Benchmark: f.benchmark, Invocation: suggest.Program{Invocation: f.invocation}, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}
@@ -278,7 +278,7 @@ func TestChangedVersion(t *testing.T) {
 		f.expect(nil)
 		f.engine = withFsync("500us")
 		if report := f.expect(want); want != nil {
-			wantText(t, report, "the baseline is from an incompatible version", "from version 0.2.0; this is version "+sim.Version)
+			wantText(t, report, "the model has changed since version", "from version 0.2.0; this is version "+sim.Version)
 		}
 	}
 }

@@ -34,6 +34,10 @@ type report struct {
 
 	findings     []string // everything that fails the night
 	remarks      []string // changes to the spec and losses that do not fail it, shown with the verdict
+	fixed        []string // the findings of the previous night that no longer hold
+	withheld     []string // the findings of the configurations that cannot rule out a regression
+	unguarded    []string // the names of such configurations that the user has accepted
+	first        bool     // there is no earlier night
 	inconclusive bool
 	suspect      *suspectRange
 
@@ -218,6 +222,9 @@ func (r *report) failures(results []*reports.Result) {
 	}
 }
 
+// These headings are on the trend page too.
+const baselineRecorded, passedInPart = "Baseline recorded", "Passed, apart from what was accepted as unstable"
+
 // verdict is the outcome of a recorded night.
 type verdict struct {
 	stored  string // in the history
@@ -233,6 +240,14 @@ func (r *report) verdict() verdict {
 		return verdict{worse, "Regressions or failures:", ErrRegression}
 	case r.inconclusive:
 		return verdict{inconclusive, "Inconclusive: large changes could not be tested.", ErrInconclusive}
+	case r.withheld != nil && r.first:
+		return verdict{inconclusive, baselineRecorded + ", but it cannot guard every configuration:", ErrInconclusive}
+	case r.withheld != nil:
+		return verdict{inconclusive, "Inconclusive: not every configuration could be tested.", ErrInconclusive}
+	case r.first:
+		return verdict{passed, baselineRecorded + ". Nothing was compared.", nil}
+	case r.unguarded != nil:
+		return verdict{passed, passedInPart + ".", nil}
 	case r.remarks != nil:
 		return verdict{passed, "No confirmed regressions. Changes to review:", nil}
 	case len(r.caveatSentences()) > 0:
@@ -245,7 +260,9 @@ func (r *report) verdict() verdict {
 func (r *report) passes() bool { return r.verdict().err == nil }
 
 // reasons are the lines below the verdict's heading.
-func (r *report) reasons() []string { return slices.Concat(r.findings, r.remarks) }
+func (r *report) reasons() []string {
+	return slices.Concat(r.findings, r.withheld, r.remarks, named("not tested", r.unguarded, len(r.unguarded)), r.fixed)
+}
 
 // finish puts the verdict and the next steps before the details. last is the previous night, or nil.
 func (r *report) finish(tonight, last *entry) {
@@ -302,7 +319,7 @@ func (r *report) power() string {
 
 // acceptable reports whether a new baseline would remove a reason why the night does not pass.
 func (r *report) acceptable() bool {
-	return r.problems != nil || r.inconclusive || r.regressions() > 0 || r.unlike() != nil
+	return r.problems != nil || r.inconclusive || r.withheld != nil || r.regressions() > 0 || r.unlike() != nil
 }
 
 func acceptCommand(j *Job) string {

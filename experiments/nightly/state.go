@@ -22,6 +22,7 @@ type state struct {
 	passedID   string            // the latest night that passed or was accepted
 	gains      map[string][]gain // by configuration, oldest first; a metric is in at most one
 	regressed  metricsOf
+	unstable   []string // the configurations that the user has accepted as unstable
 }
 
 // gain names the night that is the reference of some metrics, in place of the baseline's own.
@@ -38,6 +39,9 @@ func (s *state) apply(e *entry) {
 	switch {
 	case s.baselineID == "", e.Accepted != "":
 		*s = state{baselineID: e.ID, passedID: e.ID, gains: map[string][]gain{}, regressed: metricsOf{}}
+		if e.Accepted != "" {
+			s.unstable = e.Unstable
+		}
 	case e.Verdict != passed:
 		for key, metrics := range e.Regressed { // order: into a map
 			s.regressed[key] = append(without(s.regressed[key], metrics), metrics...)

@@ -21,6 +21,7 @@ type row struct {
 	entry         // the first of these nights
 	Nights int    // their number
 	Until  string // the time of the last
+	first  bool   // the only night is the first of the history
 }
 
 // rowsOf returns the rows of a history, the latest first.
@@ -31,6 +32,7 @@ func rowsOf(entries []entry) (rows []row) {
 		}
 		last := &rows[len(rows)-1]
 		last.Nights++
+		last.first = len(rows) == 1 && last.Nights == 1
 		last.Until = minute(e.Time)
 	}
 	slices.Reverse(rows)
@@ -72,6 +74,10 @@ func (r row) heading() string {
 		return "Regression or failure"
 	case r.Verdict == inconclusive:
 		return "Inconclusive"
+	case r.first:
+		return baselineRecorded
+	case r.Unstable != nil:
+		return passedInPart
 	default:
 		return "No regressions"
 	}

@@ -33,7 +33,7 @@ func formerBaseline(t *testing.T, edit func(*reports.Result)) *fixture {
 func TestBaselineWithFormerDefaults(t *testing.T) {
 	f := formerBaseline(t, func(*reports.Result) {})
 	f.spec = "version: " + sim.Version + "\n" + twoProtocols
-	f.expect(ErrRegression, "incompatible version", "settings that differ: initial-leaders preset → elected · log-writes async → blocking · local-latency 10µs → 0s · cpu-op", "logic client → node")
+	f.expect(ErrRegression, "the model has changed", "settings that differ: initial-leaders preset → elected · log-writes async → blocking · local-latency 10µs → 0s · cpu-op", "logic client → node")
 	wantText(t, f.file(historyFile), `"protocol":"calvin"`)
 	if strings.Contains(f.file(historyFile), `"protocol":"calvin (`) {
 		t.Error("the series of calvin has changed its name")
@@ -46,7 +46,7 @@ func TestUpgradeWithIdenticalRunsPasses(t *testing.T) {
 	wantText(t, f.file(historyFile), "upgrade to version "+sim.Version+" with identical runs")
 
 	f.engine = withFsync("5ms")
-	if report := f.expect(ErrRegression); strings.Contains(report, "incompatible version") {
+	if report := f.expect(ErrRegression); strings.Contains(report, "the model has changed") {
 		t.Errorf("the night after the upgrade is not compared with the new baseline:\n%s", report)
 	}
 }
@@ -56,12 +56,12 @@ func TestUpgradeThatIsNotIdenticalFails(t *testing.T) {
 		"events": func(r *reports.Result) { r.Digest = "other" },
 		"values": func(r *reports.Result) { r.ValueDigest = "other" },
 	} {
-		t.Run(name, func(t *testing.T) { formerBaseline(t, edit).expect(ErrRegression, "incompatible version") })
+		t.Run(name, func(t *testing.T) { formerBaseline(t, edit).expect(ErrRegression, "the model has changed") })
 	}
 	t.Run("removed run", func(t *testing.T) {
 		f := formerBaseline(t, func(*reports.Result) {})
 		f.spec = pinned + smallSpec + "protocol: 2pl\nnodes: 4\n"
-		f.expect(ErrRegression, "incompatible version")
+		f.expect(ErrRegression, "the model has changed")
 	})
 }
 
@@ -120,7 +120,7 @@ func TestBaselineUnderADroppedRuleNeitherPassesNorRegresses(t *testing.T) {
 		f := recordedBy07(t)
 		f.engine = after(withRate(throughput), func(_ spec.Run, r *reports.Result) { r.Digest += "ends elsewhere" })
 		text := f.summary(ErrRegression)
-		wantText(t, text, "the baseline is from an incompatible version", "stopping-rule v1 → v2")
+		wantText(t, text, "the model has changed since version", "stopping-rule v1 → v2")
 		if strings.Contains(text, "regressed since") || strings.Contains(text, "become the baseline") {
 			t.Errorf("throughput %g: %s", throughput, text)
 		}

@@ -42,7 +42,7 @@ func main() {
 			return nil
 		}
 	}
-	flag.Func("tolerance", "allowed regression in `percent`, also by metric as in 5%,p99=15% (default 5%)", forward("tolerance"))
+	flag.Func("tolerance", "allowed regression in `percent`, also by metric as in 5%,p99=15% (default: the baseline's, or 5%)", forward("tolerance"))
 	flag.Func("speed", "spec `file` for the CPU time benchmark (default: the runs of the matrix)", forward("speed"))
 	flag.Func("budget", "lengthen runs up to this `number` of million operations a night", forward("budget"))
 	flag.Func("defaults", "use the defaults of this `version` instead of the baseline's", forward("defaults"))

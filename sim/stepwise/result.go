@@ -156,6 +156,9 @@ type Result struct {
 	Textbook *Textbook `json:"textbook,omitempty"`
 	// Stuck is set if the run has stalled: transactions are blocked, and no event can resume them.
 	Stuck bool `json:"stuck"`
+	// Starves is set if a transaction was aborted as the younger one although it is older, and the protocol does so again
+	// and again.
+	Starves bool `json:"starves,omitempty"`
 	// Final are the committed values at the end.
 	Final []schedule.ItemValue `json:"final_values"`
 	// Executed is a single-version schedule that is view equivalent to the run. Its writes are either where they were
@@ -181,6 +184,22 @@ type Result struct {
 	unwoken  []schedule.WaitEdge // if Stuck, the waits whose blockers have all ended
 	schedule *schedule.Schedule
 	book     *textbook.Result // nil unless textbooks have rules for the protocol
+}
+
+// AbortsOlder reports whether wait-die or wound-wait has aborted a transaction although a younger one had begun.
+func (r *Result) AbortsOlder() bool {
+	first := map[schedule.Txn]uint64{}
+	var youngest uint64
+	for i := range r.Steps {
+		s := &r.Steps[i]
+		if s.Event == StepBegun && s.Attempt == 1 {
+			first[s.Txn], youngest = s.Timestamp, max(youngest, s.Timestamp)
+		}
+		if byAge := s.reason == txnproto.WaitDie || s.reason == txnproto.Wounded; byAge && first[s.Txn] < youngest {
+			return true
+		}
+	}
+	return false
 }
 
 // ScheduleText returns the schedule as it was given to Run.

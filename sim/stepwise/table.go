@@ -91,6 +91,8 @@ func table(runs []*Result, style layout.Styler) string {
 			level += style.Bad(" (check FAILED)")
 		case r.Stuck:
 			level += style.Bad(" (stalled)")
+		case r.Starves:
+			level += style.Bad(" (starvation)")
 		}
 		t.Add(r.Protocol, abbreviate(cmp.Or(r.waitList(), "–")), abbreviate(cmp.Or(r.abortList(""), "–")), abbreviate(cmp.Or(tracefmt.FinalText(r.Final), "unknown")), level)
 	}

@@ -113,6 +113,9 @@ func (t *report) outcome() {
 			t.fact("", fmt.Sprintf("%v has already ended, but %v was never woken", w.To, w.From))
 		}
 	}
+	if r.Starves {
+		t.fact(t.style.Bad("starvation"), "FAILED: the older transaction is aborted as if it were the younger one, and so is each of its retries")
+	}
 	if final := tracefmt.FinalText(r.Final); final != "" {
 		t.fact("final values", final)
 	}
@@ -123,11 +126,14 @@ func (t *report) outcome() {
 		}
 		t.fact("properties", r.classText())
 	}
-	check := t.style.Good("passed")
-	if !r.Kept {
-		check = t.style.Bad("FAILED")
+	check := "check " + t.style.Good("passed")
+	switch {
+	case !r.Kept:
+		check = "check " + t.style.Bad("FAILED")
+	case r.Stuck, r.Starves:
+		check = "undecided"
 	}
-	t.fact("isolation", fmt.Sprintf("check %s: observed %s, guaranteed %s", check, r.Found, r.Promised))
+	t.fact("isolation", fmt.Sprintf("%s: observed %s, guaranteed %s", check, r.Found, r.Promised))
 	for _, a := range r.Anomalies {
 		for _, l := range a {
 			t.Lines("    ", l)

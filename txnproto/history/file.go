@@ -20,7 +20,7 @@ const FormatVersion = 1
 type Header struct {
 	Format   int    `json:"history"` // FormatVersion
 	Protocol string `json:"protocol,omitempty"`
-	Level    Level  `json:"level"` // the isolation level that the run is expected to satisfy
+	Level    Level  `json:"level"` // the isolation level that the run is expected to satisfy; Serializable if a file omits it
 	Seed     uint64 `json:"seed,omitempty"`
 	// BaseKeys describes the initial database: it has a row for exactly the keys below BaseKeys.
 	BaseKeys uint64 `json:"base_keys,omitempty"`

@@ -106,6 +106,8 @@ func (r *Reader) header() error {
 		return fmt.Errorf("header: %w", err)
 	case h.Format != FormatVersion:
 		return fmt.Errorf("header: field history: format %d: want %d", h.Format, FormatVersion)
+	case !seen["level"]:
+		h.Level = Serializable
 	}
 	return nil
 }

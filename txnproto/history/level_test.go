@@ -65,3 +65,11 @@ func TestImplies(t *testing.T) {
 		}
 	}
 }
+
+func TestHistoryWithoutALevelMustBeSerializable(t *testing.T) {
+	for header, want := range map[string]Level{`{"history":1}`: Serializable, `{"history":1,"level":"none"}`: NoLevel} {
+		if r, err := NewReader(strings.NewReader(header + "\n")); err != nil || r.Header.Level != want {
+			t.Errorf("%s: got %+v, %v: want %v", header, r, err, want)
+		}
+	}
+}

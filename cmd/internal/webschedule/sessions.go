@@ -105,6 +105,10 @@ func (in *sessionsInput) convert(r *sessions.Result) Run {
 		run.outcome.Headline = "Infeasible interleaving"
 		under = newVerdict(under.Caption, run.outcome.Headline, Bad, "The next statement belongs to a session that is blocked.")
 	}
+	if r.Deadlocked != nil {
+		run.outcome.Headline = "Deadlocked"
+		under = newVerdict(under.Caption, run.outcome.Headline, Bad, "Blocked for ever: "+prose.JoinAnd(r.Deadlocked)+".")
+	}
 	if !check.serializable {
 		run.markAnomaly(check)
 	}

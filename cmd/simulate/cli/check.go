@@ -26,8 +26,9 @@ func newCheckCommand(env *environment) *cobra.Command {
 		Use:   "check FILE",
 		Short: "Check a recorded history against an isolation level",
 		Long: `Check a recorded history against the isolation level that its protocol
-guarantees, or against --level. Anomalies are reported with their shortest
-dependency cycles. Exits with 1 if the check fails.
+guarantees, or against --level. A history that names no level must be
+serializable. Anomalies are reported with their shortest dependency cycles.
+Exits with 1 if the check fails.
 
 FILE is written by simulate run --history FILE; - reads standard input.
 See docs/reference/output.md for the format.`,
@@ -59,6 +60,9 @@ func (cmd *checkCommand) run(_ *cobra.Command, args []string) error {
 	res, h, err := cmd.checkFile(args[0])
 	if err != nil {
 		return err
+	}
+	if res.OK && res.Transactions == 0 {
+		return badf("%s: no transaction commits: want a history with at least one commit", args[0])
 	}
 	var text layout.Styled
 	if h.Protocol != "" {

@@ -52,9 +52,10 @@ OLD and NEW can also be two simulate executables. They run alternately with the
 settings after --, and their CPU time is compared too. A statistically
 significant increase of 10% or more is a regression.
 
-The exit code is 1 on a regression, different work (such as more rollbacks), or
-a run that is missing, newly failing or newly unstable. It is 3 if a metric is
-much worse but the results cannot confirm it, as with one seed and faults.`,
+The exit code is 1 on a regression, weaker isolation or durability, a new
+anomaly, different work (such as more rollbacks), or a run that is missing,
+newly failing or newly unstable. It is 3 if a metric is much worse but the
+results cannot confirm it, or if both sides are unstable or otherwise invalid.`,
 		Example: `  simulate run --format json > old.json
   simulate run --fsync 1ms --format json > new.json
   simulate compare old.json new.json
@@ -211,7 +212,7 @@ func (cmd *compareCommand) showChanges(c *regress.Report) error {
 	case cmd.exact && c.Different > 0:
 		fmt.Fprintln(cmd.env.err, "simulate: --exact: the results are not identical to the baseline")
 		cmd.env.fail()
-	case c.Inconclusive():
+	case c.Inconclusive(), c.Withheld != nil && !cmd.exact: // With --exact, the question is only whether the runs are identical.
 		cmd.env.exitCode = exitInconclusive
 	}
 	return nil

@@ -62,9 +62,13 @@ func (f *comparisonFlags) noteUnused(env *environment) {
 }
 
 // toleranceFlag is the value of --tolerance.
-type toleranceFlag struct{ regress.Tolerance }
+type toleranceFlag struct {
+	regress.Tolerance
+	given bool
+}
 
 func (f *toleranceFlag) Set(text string) (err error) {
+	f.given = true
 	f.Tolerance, err = regress.ParseTolerance(text)
 	return err
 }

@@ -78,7 +78,7 @@ func TestFilesOfReleasedManuals(t *testing.T) {
 				checkStoredResults(t, release, slices.Max(nights))
 				code, verdict := exitOK, "identical to the baseline"
 				if underFormerStoppingRule.MatchString(release + "/" + path) {
-					code, verdict = exitFailed, "the baseline is from an incompatible version"
+					code, verdict = exitFailed, "the model has changed since version"
 				}
 				wantOutput(t, "nightly --spec workload.yaml --dir "+path, code, verdict)
 			default: // figures, CSV files and the inputs of the commands

@@ -45,6 +45,7 @@ baseline, and an improvement joins it once new seeds have confirmed it.
 A regression is a statistically significant change for the worse that exceeds
 the tolerance, as in simulate compare. It fails every night until it is undone,
 or --accept replaces the baseline. If the spec names a metric, it is tested too.
+Without --tolerance, a night has the tolerance of its baseline.
 
 If the spec gives no run length, pilot runs choose lengths that detect a loss
 near the tolerance, and later nights reuse them. Each night says how small a
@@ -53,9 +54,10 @@ loss of throughput it can detect.
 The directory keeps every night's results, the latest full report (report.txt
 and report.md) and a trend page (trend.html). An interrupted job resumes.
 
-The exit code is 1 on a regression, different work, a failed check or an
-unusable baseline, 2 if the job could not be completed, and 3 if a metric is
-much worse but the results cannot confirm it.`,
+The exit code is 1 on a regression, a weaker guarantee, a new anomaly, different
+work, a failed check or an unusable baseline, and 2 if the job could not be
+completed. It is 3 if a metric is much worse but the results cannot confirm it,
+or if a configuration is unstable and has not been accepted as such.`,
 		Example: `  simulate nightly --spec workload.yaml
   simulate nightly --spec workload.yaml --tolerance 2%
   simulate nightly --accept "the new index slows down writes"`,
@@ -135,7 +137,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	job := nightly.Job{
 		Dir: cmd.dir, Spec: s, Runs: runs, Refusal: refusal, Pool: workers,
 		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: cmd.env.program.invocation,
-		Tolerance: tolerance, Exact: cmd.exact, Budget: cmd.budget,
+		Tolerance: tolerance, KeepTolerance: !cmd.tolerance.given, Exact: cmd.exact, Budget: cmd.budget,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,
 	}

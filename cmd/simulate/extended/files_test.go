@@ -162,7 +162,7 @@ func TestMistakesInPython(t *testing.T) {
 	for _, c := range []struct{ old, new, property, message, replayed string }{
 		{"(exclusive or other_exclusive)", "other_exclusive", "lost-update", "lost update", "NOT serializable"},
 		{"other.first_ts < tx.first_ts", "False", "dirty-write", "blocked indefinitely", "waits"},
-		{"other.first_ts < tx.first_ts", "other.ts < tx.ts", "starvation", "compare first_ts, not ts", "wait-die"},
+		{"other.first_ts < tx.first_ts", "other.ts < tx.ts", "starvation", "compare first_ts, not ts", "the older transaction is aborted"},
 		{"in tx.keys", "in tx.writes", "release", "does finish(committed) release everything?", "wait-die"},
 		{"pop(key)", "pop(key if committed else -1)", "aborted-read", "mine.py:37 in finish", "KeyError: -1"},
 		{"in tx.keys", "in tx.reads | tx.writes", "wakeups", "which has finished: does finish release everything, after an abort too? calls of T1", "finish(aborted)"},

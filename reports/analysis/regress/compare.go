@@ -195,8 +195,8 @@ func (rep *Report) addChanged(pairs []pair, changes []Change, work workChange) {
 	})
 }
 
-// count records the new runs that are identical to their counterparts, the different ones and the new failures. It reports
-// whether any differs.
+// count records the new runs that are identical to their counterparts, the different ones, the new failures and the
+// lost guarantees. It reports whether any differs.
 func (rep *Report) count(pairs []pair) bool {
 	_, new := sides(pairs)
 	different := 0
@@ -220,6 +220,7 @@ func (rep *Report) count(pairs []pair) bool {
 	if pairs[0].lostPeak() {
 		rep.Findings = append(rep.Findings, newFinding(NoPeak, new...))
 	}
+	rep.checkGuarantees(pairs)
 	rep.Same += len(new) - different
 	rep.Different += different
 	if different == 0 {
@@ -285,12 +286,14 @@ func (rep *Report) assess() {
 			c.tolerated = c.Assessment == WithinTolerance && rep.Comparable() && c.assess(significant, 0) == Regression
 			rep.Unjudged = rep.Unjudged || c.Assessment == SeedsNeeded && !c.secondary
 		}
-		failures := run.compareLikeWithLike()
+		weakened := slices.ContainsFunc(rep.Findings, func(f Finding) bool { return f.Weakens() && about(run.New)(f) })
+		failures := run.compareLikeWithLike(weakened)
 		rep.conclude(run)
 		for _, c := range failures {
 			rep.failFor(run, c)
 		}
 	}
+	rep.withhold()
 }
 
 // conclude records the configuration's regressions or, if it has none, its large unconfirmed changes.

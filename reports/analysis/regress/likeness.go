@@ -41,14 +41,14 @@ func workChangeOf(pairs []pair) (w workChange) {
 	return w
 }
 
-// caveatsOf returns the caveats of both sides, except for a failed run or a lost peak that is a finding.
+// caveatsOf returns the caveats of both sides, except for a failed run, a lost peak or a lost guarantee that is a finding.
 func caveatsOf(pairs []pair, work workChange) caveat.List {
 	old, new := caveatSides(pairs)
 	was, is := caveat.Of(old), caveat.Of(new)
 	if slices.ContainsFunc(pairs, pair.newlyFailed) || pairs[0].lostPeak() {
 		is = is.Without(caveat.Failed, caveat.Unstable, caveat.NoPeak)
 	}
-	between := slices.DeleteFunc(slices.Concat(caveat.Against(new, old), caveat.Against(old, new)), caveat.Caveat.OtherWork)
+	between := slices.DeleteFunc(slices.Concat(caveat.Against(new, old).Without(caveat.Weaker, caveat.Async), caveat.Against(old, new)), caveat.Caveat.OtherWork)
 	if work.Kind != "" {
 		between = append(between, work.Caveat)
 	}
@@ -76,7 +76,7 @@ func (r *ChangedConfiguration) Repaired() bool { return r.work.repair }
 
 // compareLikeWithLike withdraws the assessments that the differences between the sides make meaningless. It returns the
 // caveats that keep the configuration from passing.
-func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
+func (r *ChangedConfiguration) compareLikeWithLike(weakened bool) (failures caveat.List) {
 	failed := slices.ContainsFunc(r.pairs, pair.newlyFailed) || r.pairs[0].lostPeak() // already a finding
 	otherWork := r.work.Kind != ""
 	if otherWork && !failed && (!r.work.repair || r.where((*Change).fails) != nil) {
@@ -86,8 +86,8 @@ func (r *ChangedConfiguration) compareLikeWithLike() (failures caveat.List) {
 	if c, unstable := r.caveatOf(NewSide, caveat.ShutOut, caveat.Unstable); unstable && !wasUnstable {
 		failures = append(failures, c)
 	}
-	_, disqualified := r.caveatOf(NewSide, caveat.Failed, caveat.ShutOut, caveat.Unstable, caveat.NoPeak, caveat.Weaker, caveat.Async)
-	gainsCount := !failed && !disqualified && failures == nil
+	_, disqualified := r.caveatOf(NewSide, caveat.Failed, caveat.ShutOut, caveat.Unstable, caveat.NoPeak)
+	gainsCount := !failed && !disqualified && !weakened && failures == nil
 	// Giving up more requests is no excuse for serving the others worse.
 	lossesCount := !otherWork || r.work.Kind == caveat.GivenUp && r.work.Side == NewSide
 	for i := range r.Changes {

@@ -2,6 +2,7 @@ package regress
 
 import (
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 )
@@ -33,12 +34,14 @@ type Report struct {
 	Findings    []Finding // the confirmed regressions and the new failures
 	Unconfirmed []Finding // large losses that are not confirmed, and differences that another version may explain
 	Missing     []Finding // the runs that only the old results have
+	Withheld    []Finding // the other configurations whose new runs cannot show that nothing has regressed
 	Speed       *Speed    // nil unless it was measured
 
 	Unpaired []*result.Result // the old runs that CompareNearest has compared with no new run
 }
 
-// Worse reports whether a metric has regressed, the work differs, a run has started to fail, or a run is missing.
+// Worse reports whether a metric has regressed, the work differs, a guarantee is weaker, or a run has started to fail
+// or is missing.
 func (rep *Report) Worse() bool { return len(rep.Findings)+len(rep.Missing) > 0 }
 
 // Regressions returns the number of configurations in which a metric has regressed.
@@ -71,16 +74,28 @@ const (
 	DifferentWork                     // the sides differ in which requests they commit
 	BecameUnstable                    // the new side does not sustain a load that the old one did, or shuts clients out
 	BiasedSide                        // metrics differ, but the side with the better values understates them
+	Weakened                          // the new side guarantees less isolation or durability
+	FewerCopies                       // the new side has fewer replicas
+	NewAnomaly                        // the new side has a kind of anomaly that the old one lacks
+	Untestable                        // a finding of the new runs invalidates their values
 )
 
 // Finding is one reason why a comparison does not pass.
 type Finding struct {
-	Kind    FindingKind
-	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
-	Changes []*Change        // the metrics of a regression, confirmed or not
-	Cause   *Cause           // nil unless Changes is set; empty if the loads differ
-	Caveat  caveat.Caveat    // set for DifferentWork and BecameUnstable
-	Command string           // the command that repeats the runs
+	Kind      FindingKind
+	Runs      []*result.Result // they differ only in their seeds; nil for SlowerProgram
+	Changes   []*Change        // the metrics of a regression, confirmed or not
+	Cause     *Cause           // nil unless Changes is set; empty if the loads differ
+	Caveat    caveat.Caveat    // set for DifferentWork, BecameUnstable and Weakened
+	Copies    [2]int           // the old and the new number of replicas, for FewerCopies
+	Anomalies []string         // their names, for NewAnomaly
+	Reason    gate.Reason      // set for Untestable
+	Command   string           // the command that repeats the runs
+}
+
+// Weakens reports whether the finding is the loss of a guarantee.
+func (f Finding) Weakens() bool {
+	return f.Kind == Weakened || f.Kind == FewerCopies || f.Kind == NewAnomaly
 }
 
 func newFinding(kind FindingKind, runs ...*result.Result) Finding {

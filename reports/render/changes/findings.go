@@ -10,12 +10,14 @@ import (
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/render/label"
+	"interleave/reports/render/suggest"
 	"interleave/reports/result"
 )
 
 var findingHeadings = map[regress.FindingKind]string{
 	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
 	regress.NoPeak: "FAILED", regress.DifferentWork: "DIFFERENT WORK", regress.BecameUnstable: "FAILED", regress.BiasedSide: "INCONCLUSIVE",
+	regress.Weakened: "WEAKER", regress.FewerCopies: "WEAKER", regress.NewAnomaly: "NEW ANOMALY", regress.Untestable: "INCONCLUSIVE",
 }
 
 // findingText is a finding in words.
@@ -56,7 +58,13 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 			t.what = ": " + label.Failure(run).String()
 		case regress.NoPeak:
 			t.what = ": " + lostPeakText(run)
-		case regress.DifferentWork, regress.BecameUnstable:
+		case regress.FewerCopies:
+			t.what = ": a commit is stored on " + units.Plural(f.Copies[1], "replica") + " instead of " + units.Count(uint64(f.Copies[0]))
+		case regress.NewAnomaly:
+			t.what = ": " + strings.Join(f.Anomalies, ", ")
+		case regress.Untestable:
+			t.what = ": these runs cannot rule out a regression (" + f.Reason.Finding + ")"
+		case regress.DifferentWork, regress.BecameUnstable, regress.Weakened:
 			t.what = ": " + strings.TrimSuffix(slices.Concat(v.writer().OfCaveats(caveat.List{f.Caveat}).Lines(note.SeverityWarning))[0], ".")
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
@@ -109,9 +117,34 @@ func (v View) FindingLines() []string {
 	return oneLineEach(append(v.describeFindings(v.Findings), v.allMissing()...))
 }
 
-// UnlikeLines returns a line for each configuration that fails because it does different work or has become unstable.
+// UnlikeLines returns a line for each configuration that fails because it does different work, has become unstable or has
+// lost a guarantee.
 func (v View) UnlikeLines() []string {
-	return oneLineEach(v.describeFindings(slices.DeleteFunc(slices.Clone(v.Findings), func(f regress.Finding) bool { return f.Caveat.Kind == "" })))
+	return oneLineEach(v.describeFindings(slices.DeleteFunc(slices.Clone(v.Findings), func(f regress.Finding) bool { return f.Caveat.Kind == "" && !f.Weakens() })))
+}
+
+// FixedLines returns a line for each finding, for the night on which it no longer holds.
+func (v View) FixedLines() (lines []string) {
+	for _, f := range v.describeFindings(v.Findings) {
+		what := strings.ToLower(f.heading())
+		if f.kind == regress.Regressed {
+			what = strings.TrimPrefix(f.what, ": ")
+		}
+		lines = append(lines, "FIXED  "+f.run+": no longer fails ("+what+")")
+	}
+	return lines
+}
+
+// WithheldLines returns a line for each configuration whose runs cannot show that nothing has regressed.
+func (v View) WithheldLines() []string { return oneLineEach(v.describeFindings(v.Withheld)) }
+
+// doubts returns the findings that make the comparison inconclusive. A nightly job judges tonight's runs once for all its
+// comparisons, so its sections leave out the withheld ones.
+func (v View) doubts() []regress.Finding {
+	if v.Suggest.Command == suggest.Nightly {
+		return v.Unconfirmed
+	}
+	return slices.Concat(v.Unconfirmed, v.Withheld)
 }
 
 // UnconfirmedLines returns a line for each loss that is not confirmed. Those that make the comparison

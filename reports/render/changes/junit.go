@@ -59,7 +59,7 @@ func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
 	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(note.SeverityWarning)), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
 	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
-	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(rep.Unconfirmed)
+	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(v.doubts())
 	for _, run := range rep.Runs {
 		name, failureType := runName(&rep.Naming, run), ""
 		var messages, commands []string
@@ -83,11 +83,14 @@ func (s *Suite) Add(class string, v View, exact bool) {
 	}
 }
 
-// AddCheck adds a test case that fails, with the type FAILED, if there are any problems.
-func (s *Suite) AddCheck(class, name string, problems []string) {
+// AddCheck adds a test case that fails, with the type FAILED, if there are any problems. Otherwise it is inconclusive if
+// there are any doubts.
+func (s *Suite) AddCheck(class, name string, problems, doubts []string) {
 	test := junitCase{Class: class, Name: name}
 	if problems != nil {
 		test.Failure = &junitFailure{problems[0], junitType(regress.NewlyFailed), strings.Join(problems, "\n")}
+	} else if doubts != nil {
+		test.Error = &junitFailure{doubts[0], junitType(regress.Untestable), strings.Join(doubts, "\n")}
 	}
 	s.add(test)
 }

@@ -16,7 +16,7 @@ func (v View) Markdown() string {
 	for _, l := range v.introduction() {
 		b.WriteString(escapeMarkdown(prose.Breakable(l)) + "\n\n")
 	}
-	for _, f := range append(v.describeFindings(rep.Findings, rep.Unconfirmed), v.allMissing()...) {
+	for _, f := range append(v.describeFindings(rep.Findings, v.doubts()), v.allMissing()...) {
 		b.WriteString("**" + f.heading() + "** " + escapeMarkdown(strings.TrimSpace(f.run+f.what+"\n"+prose.Breakable(f.why))) + "\n\n")
 		if f.command != "" {
 			b.WriteString("```console\n" + f.command + "\n```\n\n")

@@ -49,7 +49,7 @@ func (v View) Introduction() string { return v.paragraphs(v.introduction()) }
 // the changes that do not affect the verdict.
 func (v View) Brief(limit int) string {
 	v.named = min(3, (limit+2)/3)
-	findings := v.describeFindings(v.Findings, v.Unconfirmed)
+	findings := v.describeFindings(v.Findings, v.doubts())
 	slices.SortStableFunc(findings, func(a, b findingText) int {
 		return cmp.Or(cmp.Compare(urgency[a.kind], urgency[b.kind]), cmp.Compare(largest(b.changes), largest(a.changes)))
 	})
@@ -100,14 +100,16 @@ func (v View) briefFinding(f findingText, all bool) string {
 
 // urgency orders the findings of a summary.
 var urgency = map[regress.FindingKind]int{
-	regress.NewlyFailed: 0, regress.NoPeak: 1, regress.BecameUnstable: 2, regress.DifferentWork: 3,
-	regress.SlowerProgram: 4, regress.Regressed: 5, regress.LargeLoss: 6, regress.BiasedSide: 7,
+	regress.NewlyFailed: 0, regress.NoPeak: 1, regress.Weakened: 2, regress.FewerCopies: 3, regress.NewAnomaly: 4,
+	regress.BecameUnstable: 5, regress.DifferentWork: 6, regress.SlowerProgram: 7, regress.Regressed: 8, regress.LargeLoss: 9,
+	regress.BiasedSide: 10, regress.Untestable: 11,
 }
 
 var findingNouns = map[regress.FindingKind]string{
 	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.LargeLoss: "inconclusive change",
 	regress.NoPeak: "lost peak", regress.DifferentWork: "work difference", regress.BecameUnstable: "unstable configuration",
-	regress.BiasedSide: "biased comparison",
+	regress.BiasedSide: "biased comparison", regress.Weakened: "weaker guarantee", regress.NewAnomaly: "anomalous configuration",
+	regress.Untestable: "untestable configuration", regress.FewerCopies: "replica reduction",
 }
 
 // countFindings returns a line with the number of omitted findings of each kind, or "". They are sorted by kind.

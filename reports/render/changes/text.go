@@ -42,10 +42,10 @@ func (v View) Text() string {
 	if v.Different > 0 {
 		b.WriteString("\n" + v.Titled(tableHeading(v.Report), changeTable(v.Report, v.Style)) + "\n")
 	}
-	for _, f := range v.describeFindings(v.Findings, v.Unconfirmed) {
+	for _, f := range v.describeFindings(v.Findings, v.doubts()) {
 		b.WriteString(v.Wrap(v.Style.Bad(f.heading())+"  "+f.run+f.what) + v.explanation(f))
 	}
-	if len(v.Findings)+len(v.Unconfirmed) > 0 && v.Different > 0 {
+	if len(v.Findings)+len(v.doubts()) > 0 && v.Different > 0 {
 		b.WriteString("\n")
 	}
 	b.WriteString(v.paragraphs(v.certainty()))
@@ -147,7 +147,7 @@ func (v View) certainty() []string {
 // noRegression returns the conclusion for changed runs without a finding, and otherwise "".
 func (v View) noRegression() string {
 	switch {
-	case v.Different == 0, !v.Comparable(), v.Findings != nil, v.Inconclusive():
+	case v.Different == 0, !v.Comparable(), v.Worse(), v.Inconclusive(), v.Withheld != nil:
 		return ""
 	case v.Tests+v.NamedTests == 0:
 		return "No metric could be tested."

@@ -116,6 +116,8 @@ func TestLackOfProgress(t *testing.T) {
 	} {
 		engine := verdicts(func(r *spec.Run) reports.Verdict {
 			switch {
+			case isAlone(r):
+				return ok
 			case !r.HasFaults():
 				return c.control
 			case r.Duration > 10*time.Second:
@@ -154,12 +156,36 @@ func TestLivelockAfterAStallIsContention(t *testing.T) {
 	}
 }
 
+// isAlone reports whether r is the control run of judge.alone.
+func isAlone(r *spec.Run) bool { return r.Clients == 1 && !r.HasFaults() }
+
+func TestProtocolThatNeverCommitsFails(t *testing.T) {
+	// With a deadline, the case itself makes progress by giving up.
+	for _, verdict := range []reports.Verdict{reports.VerdictLivelocked, reports.VerdictOK} {
+		engine := verdicts(func(r *spec.Run) reports.Verdict {
+			if isAlone(r) && r.Deadline == "" {
+				return reports.VerdictLivelocked
+			}
+			return verdict
+		})
+		o, err := judge{engine, defaultTimeout}.try(t.Context(), caseOf(t, "protocol=2pl requests=100 deadline=1s", "none"))
+		if err != nil || o.failure == nil || !strings.Contains(o.failure.Command, "--clients 1") {
+			t.Errorf("%s: failure %v, %v", verdict, o.failure, err)
+		}
+	}
+}
+
 func TestLackOfProgressWithoutFaults(t *testing.T) {
 	for verdict, want := range map[reports.Verdict]excuse{
 		reports.VerdictLivelocked: contention, reports.VerdictVirtualTimeBound: contention,
 		reports.VerdictStalled: noExcuse, reports.VerdictDeadlocked: noExcuse,
 	} {
-		engine := verdicts(func(*spec.Run) reports.Verdict { return verdict })
+		engine := verdicts(func(r *spec.Run) reports.Verdict {
+			if isAlone(r) {
+				return reports.VerdictOK
+			}
+			return verdict
+		})
 		o, err := judge{engine, defaultTimeout}.try(t.Context(), caseOf(t, "protocol=2pl requests=100", "none"))
 		if err != nil || o.excuse != want || (o.failure == nil) != (want == contention) {
 			t.Errorf("%s: excuse %d, failure %v, %v", verdict, o.excuse, o.failure, err)
@@ -169,7 +195,10 @@ func TestLackOfProgressWithoutFaults(t *testing.T) {
 
 func TestStallIsExcusedOnlyWhereProgressIsNotRequired(t *testing.T) {
 	for reason, want := range map[result.SkipReason]excuse{result.SkipFaultsPreventProgress: disconnected, result.SkipInconclusive: noExcuse} {
-		engine := pool.Engine(func(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
+		engine := pool.Engine(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
+			if isAlone(&r) {
+				return &reports.Result{Verdict: reports.VerdictOK}, nil
+			}
 			check := result.Check{Name: "progress", Status: result.CheckSkipped, Reason: reason}
 			return &reports.Result{Verdict: reports.VerdictStalled, Checks: []result.Check{check}}, nil
 		})

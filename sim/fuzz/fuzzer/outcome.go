@@ -77,6 +77,36 @@ func (j judge) newJob(r spec.Run) pool.Job {
 
 // try returns an error if c is invalid or ctx has ended.
 func (j judge) try(ctx context.Context, c Case) (outcome, error) {
+	o, err := j.withExcuses(ctx, c)
+	if err != nil || o.failure != nil || o.excuse != contention && o.result.Committed > 0 {
+		return o, err
+	}
+	// Neither contention nor faults explain it if a single client cannot commit either.
+	if alone := j.alone(ctx, c); alone != nil && alone.Verdict.NoProgress() {
+		o.excuse = noExcuse
+		o.failure = &Failure{Kind: string(alone.Verdict), Message: "even with one client and no faults: " + alone.Why, Command: alone.Command, c: c}
+	}
+	return o, ctx.Err()
+}
+
+// ofLoad has the settings that decide how many requests compete, and when they are given up.
+var ofLoad = []string{"clients", "dedicated-clients", "rate", "requests", "deadline", "attempt-timeout", "max-attempts"}
+
+// alone returns a run of c with one client, which meets no fault and gives up no request. It returns nil if the other
+// settings allow no such run.
+func (j judge) alone(ctx context.Context, c Case) *reports.Result {
+	settings := slices.DeleteFunc(slices.Clone(c.settings), func(s setting) bool { return slices.Contains(ofLoad, s.name) })
+	settings = append(settings, setting{name: "clients", value: "1"}, setting{name: "requests", value: "20"})
+	control, err := Case{settings: settings, seed: c.seed}.Run()
+	if err != nil {
+		return nil
+	}
+	result, _ := j.executor.Execute(ctx, j.newJob(control), nil)
+	return result
+}
+
+// withExcuses executes c, and excuses a lack of progress that its faults or its contention may explain.
+func (j judge) withExcuses(ctx context.Context, c Case) (outcome, error) {
 	o, err := j.execute(ctx, c)
 	if o.result != nil && !c.plan.HasFailures() {
 		// A run that reaches the time bound still completes requests, or it would have stalled.

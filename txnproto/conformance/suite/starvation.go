@@ -1,7 +1,10 @@
 package suite
 
 import (
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"interleave/internal/base/protofile"
 	"interleave/txnproto"
@@ -50,6 +53,15 @@ func oldestSurvives(p *txnproto.Protocol) error {
 	default:
 		return nil
 	}
+}
+
+// Starves reports whether a protocol fails the property starvation under some valid parameters.
+func Starves(p *txnproto.Protocol, params map[string]string) bool {
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		p = With(p, name, params[name])
+	}
+	_, failed := errors.AsType[*replayError](oldestSurvives(p))
+	return failed
 }
 
 // run repeats the conflict with a new younger request each time, and fails if the oldest request always loses as the

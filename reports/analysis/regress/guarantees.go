@@ -1,0 +1,104 @@
+package regress
+
+import (
+	"slices"
+	"strconv"
+
+	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
+	"interleave/reports/result"
+	"interleave/txnproto/history"
+)
+
+// checkGuarantees records what the new side of a configuration guarantees less than the old one. It does not depend on the
+// digests, because a protocol can withdraw a promise without changing an event.
+func (rep *Report) checkGuarantees(pairs []pair) {
+	old, new := caveatSides(pairs)
+	weaker := caveat.Against(new, old).Only(caveat.Weaker, caveat.Async)
+	if len(weaker) == 0 && losesLevel(pairs[0]) {
+		weaker = caveat.List{{Kind: caveat.Weaker, Side: NewSide, Rival: OldSide, Detail: new.Runs[0].Isolation.Promised}}
+	}
+	for _, c := range weaker {
+		f := newFinding(Weakened, new.Runs...)
+		f.Caveat = c
+		rep.Findings = append(rep.Findings, f)
+	}
+	if copies := [2]int{copiesOf(old.Runs[0]), copiesOf(new.Runs[0])}; 0 < copies[1] && copies[1] < copies[0] {
+		f := newFinding(FewerCopies, new.Runs...)
+		f.Copies = copies
+		rep.Findings = append(rep.Findings, f)
+	}
+	f := newFinding(NewAnomaly, new.Runs...)
+	switch f.Anomalies = newAnomalies(old.Runs, new.Runs); {
+	case len(f.Anomalies) == 0, len(weaker) > 0, slices.ContainsFunc(pairs, pair.newlyFailed): // The last two explain them.
+	case rep.Comparable():
+		rep.Findings = append(rep.Findings, f)
+	default: // Another version has other interleavings, and may detect more.
+		rep.Unconfirmed = append(rep.Unconfirmed, f)
+	}
+}
+
+// losesLevel reports whether the old run's isolation level does not follow from the new one's. Unlike a ranking, it
+// distinguishes strict serializability from serializability, and snapshot isolation from repeatable read.
+func losesLevel(p pair) bool {
+	was, _ := history.ParseLevel(p.old.Isolation.Promised)
+	is, _ := history.ParseLevel(p.new.Isolation.Promised)
+	// Only a run with faults is checked for strictness, unless its protocol declares it.
+	if p.old.Setting("fault") != p.new.Setting("fault") || p.old.Faulted() != p.new.Faulted() || minorVersion(p.old) != minorVersion(p.new) {
+		was = min(was, history.Serializable)
+	}
+	return !is.Implies(was)
+}
+
+// copiesOf returns the number of replicas of a shard, or 0 if the result does not say.
+func copiesOf(r *result.Result) int {
+	if r.Setting("replication") == "none" {
+		return 1
+	}
+	replicas, _ := strconv.Atoi(r.Setting("replicas"))
+	return replicas
+}
+
+// newAnomalies returns the kinds of anomalies that only the new runs have. If the old runs show that they have no
+// isolation at all, it is chance which kinds occur.
+func newAnomalies(old, new []*result.Result) []string {
+	known := anomaliesOf(old)
+	if old[0].Isolation.Found == result.Unchecked || old[0].UpperBound() && len(known) > 0 {
+		return nil
+	}
+	return slices.DeleteFunc(anomaliesOf(new), func(name string) bool { return slices.Contains(known, name) })
+}
+
+func anomaliesOf(runs []*result.Result) (names []string) {
+	for _, r := range runs {
+		for _, a := range r.Isolation.Anomalies {
+			names = append(names, a.Name)
+		}
+		if r.FollowerReads != nil && r.FollowerReads.Stale > 0 {
+			names = append(names, string(result.VerdictStaleRead))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// withhold records the configurations that have no finding, but whose new runs cannot show that nothing has regressed.
+func (rep *Report) withhold() {
+	all := slices.Clone(rep.Unchanged)
+	for _, c := range rep.Changed {
+		all = append(all, c.New)
+	}
+	for _, runs := range all {
+		reason := gate.Withheld(gate.Claim{Side: caveat.Side{Runs: runs}, Metric: result.ThroughputMetric.Metric, High: true})
+		if !reason.Stands() && !slices.ContainsFunc(slices.Concat(rep.Findings, rep.Unconfirmed), about(runs)) {
+			f := newFinding(Untestable, runs...)
+			f.Reason = reason
+			rep.Withheld = append(rep.Withheld, f)
+		}
+	}
+}
+
+// about returns a test for the findings of a configuration.
+func about(runs []*result.Result) func(Finding) bool {
+	return func(f Finding) bool { return len(f.Runs) > 0 && slices.Contains(runs, f.Runs[0]) }
+}

@@ -1,0 +1,43 @@
+package regress
+
+import (
+	"testing"
+
+	"interleave/reports/result"
+)
+
+func TestLostGuaranteesFail(t *testing.T) {
+	level := func(promised string, anomalies ...string) edit {
+		return func(r *result.Result) {
+			r.Isolation = result.Isolation{Promised: promised, Found: promised}
+			for _, name := range anomalies {
+				r.Isolation.Anomalies = append(r.Isolation.Anomalies, result.Anomaly{Name: name})
+			}
+		}
+	}
+	replicas := func(n string) edit {
+		return func(r *result.Result) { r.Spec = append([]byte(`{"replicas":`+n+`,`), r.Spec[1:]...) }
+	}
+	stale := func(r *result.Result) {
+		r.FollowerReads = &result.FollowerReads{Transactions: 9, Stale: 1, StalenessMaxNS: 1}
+	}
+	for name, c := range map[string]struct {
+		old, new edit
+		worse    bool
+	}{
+		"no isolation":     {level("serializable"), level("none"), true},
+		"not strict":       {level("strict-serializable"), level("serializable"), true},
+		"incomparable":     {level("snapshot"), level("repeatable-read"), true},
+		"stronger":         {level("snapshot", "G2"), level("serializable"), false},
+		"a new anomaly":    {level("snapshot"), level("snapshot", "G2"), true},
+		"a known anomaly":  {level("snapshot", "G2"), level("snapshot", "G2"), false},
+		"still anomalous":  {level("none", "G2"), level("none", "G0"), false},
+		"stale reads":      {level("serializable"), stale, true},
+		"still stale":      {stale, stale, false},
+		"fewer replicas":   {replicas("3"), replicas("1"), true},
+		"further replicas": {replicas("3"), replicas("5"), false},
+	} {
+		plain := level("serializable")
+		expect(t, name, compared(t, fiveSeeds(plain, c.old), fiveSeeds(plain, c.new)).Worse(), c.worse)
+	}
+}
