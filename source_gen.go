@@ -171,6 +171,7 @@ import "embed"
 //go:embed txnproto/commit/parallel/*[^_]????.go txnproto/commit/parallel/*[^t].go
 //go:embed txnproto/commit/twophase/*[^_]????.go txnproto/commit/twophase/*[^t].go
 //go:embed txnproto/conformance/*[^_]????.go txnproto/conformance/*[^t].go
+//go:embed txnproto/conformance/draws/*[^_]????.go txnproto/conformance/draws/*[^t].go
 //go:embed txnproto/conformance/property/*[^_]????.go txnproto/conformance/property/*[^t].go
 //go:embed txnproto/conformance/suite/*[^_]????.go txnproto/conformance/suite/*[^t].go
 //go:embed txnproto/deterministic/replica/*[^_]????.go txnproto/deterministic/replica/*[^t].go

@@ -147,12 +147,12 @@ var allAdvice = []advice{{
 	},
 }, {
 	kind: note.ZonesWithoutNodes, helped: func(before, after *reports.Result) bool { return zonesWithReplicas(after) > zonesWithReplicas(before) },
-	quick: "replication=quorum distribution=uniform network=five-regions requests=5",
-	more:  []string{"network=five-regions distribution=uniform protocol=spanner requests=5", "network=five-regions distribution=uniform protocol=foundationdb requests=5"},
+	quick: "replication=quorum distribution=uniform network=five-regions nodes=3 requests=5",
+	more:  []string{"network=five-regions nodes=3 distribution=uniform protocol=spanner requests=5", "network=five-regions nodes=3 distribution=uniform protocol=foundationdb requests=5"},
 }, {
 	kind: note.ZonesWithoutClients, helped: gone(note.ZonesWithoutClients),
-	quick: oneShard + "network=five-regions clients=2 client-zones=dallas:9+london:1 requests=5",
-	more:  []string{oneShard + "network=five-regions clients=2 rate=1 requests=5"},
+	quick: oneShard + "network=five-regions nodes=3 clients=2 client-zones=dallas:9+london:1 requests=5",
+	more:  []string{oneShard + "network=five-regions nodes=3 clients=2 rate=1 requests=5"},
 }, {
 	kind: note.QueueIgnoresPriorities,
 	helped: func(before, after *reports.Result) bool {

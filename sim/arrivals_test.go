@@ -79,7 +79,7 @@ func TestSharesOfArrivals(t *testing.T) {
 // take about 0, 32, 113, 142 and 144 ms. The regions have equal shares of the arrivals, so the median request comes
 // from the region at 113 ms.
 func TestMedianLatencyOfFiveRegions(t *testing.T) {
-	r := runFaulty(t, onlyLinks+"protocol=2pl replication=none shards=1 ops=1 update=1 network=five-regions rate=5 requests=500")
+	r := runFaulty(t, onlyLinks+"protocol=2pl replication=none shards=1 ops=1 update=1 network=five-regions nodes=3 rate=5 requests=500")
 	wantShares(t, r, r.Zones.Clients, 0.2, 0.2, 0.2, 0.2, 0.2)
 	if got, want := time.Duration(r.Latency.P50NS), 2*113*time.Millisecond; (got - want).Abs() > want/20 {
 		t.Errorf("the median latency is %v, want %v", got, want)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/kernel/netsim"
 	"interleave/internal/kernel/rng"
@@ -180,17 +179,16 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 }
 
 // costCheck returns the outcome of the cost check, which compares the work charged to the devices with lower bounds.
-// A violated bound fails the run. The violation is only a warning if the run uses a protocol or workload from
-// another module, because that code may have been written before the check existed.
+// A violated bound fails the run.
 func (c *finalChecks) costCheck() result.Check {
 	check := result.Check{Name: result.CostCheck, Status: result.CheckPassed}
 	if !c.stateChecked {
 		return noFinalState.of(result.CostCheck)
 	}
-	var violations, names, avoided []string
+	var violations, avoided []string
 	for _, b := range c.report.result.Costs {
 		if b.Charged < b.Bound {
-			violations, names = append(violations, b.String()), append(names, b.Name)
+			violations = append(violations, b.String())
 		}
 	}
 	for cost := range txnproto.NumCosts {
@@ -199,13 +197,11 @@ func (c *finalChecks) costCheck() result.Check {
 		}
 	}
 	check.Detail = strings.Join(avoided, "; ")
-	switch external := len(registry.Selected(c.spec.Get)) > 0; {
-	case violations == nil:
-	case external:
-		check.Status, check.Detail = result.CheckWarning, strings.Join(violations, "; ")
-		c.report.note(note.Undercharged, note.Args{Protocol: c.spec.Protocol, Detail: strings.Join(names, ", ")})
-	default:
+	if violations != nil {
 		check.Status, check.Verdict, check.Detail = result.CheckFailed, result.VerdictCost, strings.Join(violations, "; ")
+		if _, external := registry.Extended(registry.Protocol, c.spec.Protocol); external {
+			check.Detail += "; a controller must count its checks, or declare in Protocol.Avoids why it lacks a cost"
+		}
 		c.report.fail(result.VerdictCost, "%s", check.Detail)
 	}
 	return check

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -100,6 +99,19 @@ func init() {
 	})
 }
 
+func TestUndeclaredTimestampsAreRefused(t *testing.T) {
+	p := replaceController(t, "test-free-locks")
+	*p = *txnproto.BuiltinProtocol("2pl-waitdie")
+	p.Name, p.Draws = "test-free-locks", 0
+	run := specOf(t, "protocol="+p.Name)[0]
+	if err := run.Set("timestamps", "oracle"); err != nil {
+		t.Fatal(err)
+	}
+	if err := run.Validate(); err == nil || !strings.Contains(err.Error(), "Protocol.Draws") {
+		t.Errorf("got %v, want the missing declaration", err)
+	}
+}
+
 func TestUnchargedChecks(t *testing.T) {
 	run := func(protocol string) *reports.Result {
 		return runOne(t, specOf(t, "protocol="+protocol, "distribution=uniform", "replication=none", "clients=1", "requests=50")[0])
@@ -112,10 +124,8 @@ func TestUnchargedChecks(t *testing.T) {
 	if r := run(p.Name); r.Verdict != reports.VerdictOK || !strings.Contains(costCheck(r).Detail, "it is lucky") {
 		t.Errorf("declared: verdict %s (%s), check %+v", r.Verdict, r.Why, costCheck(r))
 	}
-	r := run("test-free-locks")
-	_, warned := note.Find(r.NoteDetails, note.Undercharged)
-	if r.Verdict != reports.VerdictOK || costCheck(r).Status != result.CheckWarning || !warned {
-		t.Errorf("external: verdict %s (%s), check %+v, notes %q", r.Verdict, r.Why, costCheck(r), r.Notes)
+	if r := run("test-free-locks"); r.Verdict != result.VerdictCost || !strings.Contains(r.Why, "must count its checks") {
+		t.Errorf("external: verdict %s (%s), check %+v", r.Verdict, r.Why, costCheck(r))
 	}
 }
 
@@ -134,7 +144,7 @@ func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 func TestMessagesBehindALostOneAreNotDue(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields(`protocol=2pl-basic param=detect-after=350ms param=detect-interval=350ms distribution=uniform keys=8 ops=1
 		classes=reader:1:ops=2-4,read=1;writer:1:ops=1-2,rmw=0.5,update=0.5;mixed:1:ops=2-3,read=0.5,rmw=0.4,read-for-update=0.1
-		clients=1 rate=5 backoff-max=700ms shards=2 replicas=2 rpcs-in-flight=128 network=five-regions region-delay=350ms
+		clients=1 rate=5 backoff-max=700ms shards=2 replicas=2 rpcs-in-flight=128 network=five-regions nodes=3 region-delay=350ms
 		leaders=washington followers=next loss=0.02 requests=1 warmup=0s seed=6`)...)[0])
 	if check := costCheck(r); check.Status != result.CheckPassed {
 		t.Errorf("%s: %s", check.Status, check.Detail)

@@ -307,7 +307,7 @@ func TestLivelockIsReported(t *testing.T) {
 // A prepare message may arrive after its attempt has aborted. The CPU time spent on that message must count as wasted
 // work.
 func TestPrepareOfAbortedAttemptIsWastedWork(t *testing.T) {
-	mustBeOK(t, runOne(t, specOf(t, "protocol=occ-forward", "workload=bank", "keys=2", "distribution=uniform", "clients=2", "requests=600", "replication=quorum", "network=five-regions")[0]))
+	mustBeOK(t, runOne(t, specOf(t, "protocol=occ-forward", "workload=bank", "keys=2", "distribution=uniform", "clients=2", "requests=600", "replication=quorum", "network=five-regions", "nodes=3")[0]))
 }
 
 // The operational laws (see reports.Result.Laws) hold even if the clients run out of requests long before the end of

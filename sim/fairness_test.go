@@ -34,7 +34,7 @@ func TestStarvationFreeDesigns(t *testing.T) {
 		"protocol=2pl-woundwait workload=smallbank theta=0.9 clients=100 warmup=1s",
 		"protocol=2pl-woundwait theta=1.1 clients=200 think=300ms",
 		"protocol=2pl-woundwait rate=2000",
-		"protocol=2pl theta=1.2 clients=300 network=five-regions" + oneUpdate,
+		"protocol=2pl theta=1.2 clients=300 network=five-regions nodes=3" + oneUpdate,
 		"protocol=mv2pl distribution=uniform keys=1 clients=100 dedicated-clients=true classes=read:1:ops=1,read=1,rmw=0;write:30:ops=1,read=0,rmw=1",
 		"protocol=2pl distribution=uniform cpus=1 cpu-op=200us clients=200 dedicated-clients=true classes=short:20:ops=1,read=1,rmw=0;long:1:ops=4,read=1,rmw=0",
 	} {

@@ -121,7 +121,7 @@ func TestSeparateFaultsRecoverSeparately(t *testing.T) {
 }
 
 func TestOutageOnSlowNetwork(t *testing.T) {
-	r := runSettings(t, "network=five-regions duration=40s fault=partition:clients@10s+8s")
+	r := runSettings(t, "network=five-regions nodes=3 duration=40s fault=partition:clients@10s+8s")
 	if d := time.Duration(r.Availability.UnavailableNS); d < 8*time.Second || d > 14*time.Second {
 		t.Errorf("unavailable for %v of an 8 s partition", d)
 	}

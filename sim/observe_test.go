@@ -69,7 +69,7 @@ func TestObservationsReachTheRules(t *testing.T) {
 
 func TestLivelockNamesShortBackoff(t *testing.T) {
 	const (
-		settings = "protocol=to network=five-regions distribution=zipfian keys=30 backoff-max=100ms requests=3000 "
+		settings = "protocol=to network=five-regions nodes=3 distribution=zipfian keys=30 backoff-max=100ms requests=3000 "
 		want     = "the backoff (--backoff-max 100ms) is below a network round trip (247ms)"
 	)
 	for bound, verdict := range map[string]reports.Verdict{"": reports.VerdictLivelocked, "max-virtual-time=30s": reports.VerdictVirtualTimeBound} { // order: the cases are independent

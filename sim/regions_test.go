@@ -102,7 +102,7 @@ func TestAsynchronousRowsAreMarked(t *testing.T) {
 
 func TestFullReplicationRefuses(t *testing.T) {
 	for settings, want := range map[string]string{ // order: the cases are independent
-		"network=five-regions":                                     "want at least 5, or --regions",
+		"network=five-regions nodes=3":                             "want at least 5, or --regions",
 		"regions=five-regions shards=4":                            "want a multiple of 5, such as 20 for 4 partitions",
 		"full-replication=off":                                     "want async or sync",
 		"logic=client":                                             "executes stored procedures in every zone",

@@ -66,7 +66,7 @@ func TestStarvationAfter(t *testing.T) {
 func TestIdleClusterMakesNobodyLate(t *testing.T) {
 	const reads, fast = "read=1 rmw=0 ops=1 shards=1 ", " network=2us"
 	for name, settings := range map[string]string{
-		"distant clients": reads + "protocol=si network=five-regions clients=5",
+		"distant clients": reads + "protocol=si network=five-regions nodes=3 clients=5",
 		"an epoch":        reads + "protocol=calvin clients=1" + fast,
 		"a batch":         reads + "protocol=foundationdb param=read-batch=50ms clients=1" + fast,
 		"a slow oracle":   reads + "protocol=to timestamps=oracle oracle-service=20ms clients=1" + fast,

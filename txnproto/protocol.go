@@ -48,7 +48,8 @@ type Protocol struct {
 	// and in textbook schedules, but not in SQL sessions. Package commit/conformance tests it.
 	System System
 	// Defaults replaces the defaults of settings with those under which the design's authors run it,
-	// such as "logic": "node". The settings can be logic, leader-sync, log-writes and full-replication. A copy of a
+	// such as "logic": "node". The settings can be logic, leader-sync, log-writes and full-replication.
+	// Its rivals in a comparison get its leader-sync and log-writes too. A copy of a
 	// built-in protocol may not support them, so Register drops the map that it inherits; assign a clone to keep it.
 	Defaults map[string]string
 	// Departures are the differences from Source that can change a comparison.

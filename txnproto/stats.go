@@ -7,8 +7,8 @@ import (
 )
 
 // Work counts the CPU overhead of concurrency control. A controller increments the fields through
-// Host.Stats, and the host charges --cpu-check and --cpu-step for each before it replies. Uncounted
-// work is free, which biases comparisons in the protocol's favour. For work on one thread, see [Stage].
+// Host.Stats, and the host charges --cpu-check and --cpu-step for each before it replies. A run fails if
+// it counts fewer checks than rows are written; see Protocol.Avoids. For work on one thread, see [Stage].
 type Work struct {
 	Checks uint64 // one per row lock, validation or timestamp check
 	Steps  uint64 // one per list entry traversed, as in a lock queue

@@ -234,9 +234,6 @@ func (t *Test) check(p property.Property) Result {
 
 func (t *Test) failed(name string, f *property.Failure) Result {
 	r := Result{Name: name, Status: Failed, Detail: f.Text, Schedule: f.Schedule, Summary: f.Summary, failure: f, isFurther: t.isFurther(name)}
-	if f.Warning {
-		r.Status = Warning
-	}
 	protocol := protofile.GivenPaths(t.Protocol.Name)
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(t.Params)) {

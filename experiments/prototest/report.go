@@ -24,7 +24,6 @@ const (
 	Passed  Status = "passed"
 	Failed  Status = "failed"
 	Skipped Status = "skipped"
-	Warning Status = "warning"
 )
 
 // Result is the outcome of one property.
@@ -92,7 +91,7 @@ const statusWidth, nameWidth = 9, 20
 
 // Line returns the line of a property.
 func (r Result) Line(style layout.Styler) string {
-	status := map[Status]string{Passed: style.Good("ok"), Failed: style.Bad("FAILED"), Skipped: style.Faint("skipped"), Warning: style.Wait("WARNING")}
+	status := map[Status]string{Passed: style.Good("ok"), Failed: style.Bad("FAILED"), Skipped: style.Faint("skipped")}
 	lead := layout.Pad(status[r.Status], statusWidth) + layout.Pad(r.Name, nameWidth)
 	return lead + r.Brief(layout.ScreenWidth-statusWidth-nameWidth) + "\n"
 }
@@ -127,9 +126,6 @@ func (r *Report) Conclusion(style layout.Styler) string {
 	t.Line("")
 	failures := r.with(Failed)
 	checked := len(r.Properties) - len(r.with(Skipped))
-	for _, w := range r.with(Warning) {
-		t.Lines("", w.Detail+"\n")
-	}
 	if len(failures) == 0 {
 		t.Wrap(style.Good("PASSED")+"  ", fmt.Sprintf("%s passes %s, at the isolation level %s%s.", r.Protocol, properties(checked), r.Isolation, Limits(r.Scope)))
 		if r.AlsoPasses != nil {

@@ -43,7 +43,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 		case !one.param && parts.Is(one.name):
 			if named || len(vary) == 0 { // a protocol that allows no alternative keeps its default
 				one.values = usableParts(&base, one.name, asked.values(one.values))
-				sp.add(one)
+				sp.addUnlessWeaker(one, named)
 			}
 		case sp.selectsIsolation(&one):
 			if named {
@@ -55,7 +55,7 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 				return nil, err
 			}
 		case len(vary) == 0 && !one.onRequest:
-			sp.add(one)
+			sp.addUnlessWeaker(one, false)
 		}
 	}
 	if err := sp.dropInactive(len(vary) > 0); err != nil {
@@ -101,6 +101,15 @@ func (sp *space) add(one setting) bool {
 	}
 	sp.settings = append(sp.settings, one)
 	return true
+}
+
+// addUnlessWeaker is add without the values that weaken a guarantee, unless --vary has named the setting.
+func (sp *space) addUnlessWeaker(one setting, named bool) {
+	one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool {
+		r := sp.base.Clone()
+		return !named && one.set(&r, v) == nil && r.GuaranteesLess(&sp.base)
+	})
+	sp.add(one)
 }
 
 func (sp *space) addChosen(one setting, asked variation) error {

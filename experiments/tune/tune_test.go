@@ -307,3 +307,14 @@ func TestLimitsBeyondTheClientsAreNotSearched(t *testing.T) {
 		t.Errorf("mpl varies over %v, want %v", got, want)
 	}
 }
+
+func TestStaleReadsAreTriedOnlyOnRequest(t *testing.T) {
+	for _, vary := range [][]string{nil, {"read-path"}} {
+		_, runs := tuned(t, "--protocol mv2pl", Options{Budget: 400, Vary: vary}, func(r *spec.Run, result *reports.Result) {
+			result.Committed += uint64(r.MaxStaleness().Milliseconds())
+		})
+		if tried := slices.ContainsFunc(runs, func(r spec.Run) bool { return r.MaxStaleness() > 0 }); tried != (vary != nil) {
+			t.Errorf("--vary %v: tried stale reads: %v", vary, tried)
+		}
+	}
+}

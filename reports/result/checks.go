@@ -33,8 +33,8 @@ const (
 	CheckPassed  CheckStatus = "passed"
 	CheckFailed  CheckStatus = "failed"
 	CheckSkipped CheckStatus = "skipped"
-	// CheckWarning is a failed check that does not fail the run. The cost check has this status if it fails with a
-	// protocol, commit protocol or workload that comes from another Go module.
+	// CheckWarning is a failed check that does not fail the run. Up to version 0.11, the cost check had this status
+	// if it failed with code from another Go module.
 	CheckWarning CheckStatus = "warning" // a failed check that does not fail the run
 )
 

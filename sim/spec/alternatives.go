@@ -225,8 +225,8 @@ func otherZones(f *Field, r *Run) []Alternative {
 }
 
 // Alternatives returns the plausible alternatives to the settings and parameters that s leaves at their defaults
-// in its run r. They include design choices (see Run.IsDesignChoice), but no parameter that selects the isolation
-// level. Pass them to Vary, which may find that one is invalid or has no effect.
+// in its run r. They include design choices (see Run.IsDesignChoice), but nothing that weakens a guarantee (see
+// Run.GuaranteesLess). Pass them to Vary, which may find that one is invalid or has no effect.
 func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.alternatives != nil && (f.usedIn(r) || f.needsEnabling(r)) {
@@ -239,8 +239,18 @@ func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 		}
 	}
 	return slices.DeleteFunc(all, func(a Alternative) bool {
-		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, func(c Change) bool { return s.gives(r, c) })
+		return a.Changes[0].Value == a.From || a.weakens(r) || slices.ContainsFunc(a.Changes, func(c Change) bool { return s.gives(r, c) })
 	})
+}
+
+func (a Alternative) weakens(r *Run) bool {
+	changed := r.Clone()
+	for _, c := range a.Changes {
+		if changed.Set(c.Setting, c.argument()) != nil {
+			return false // Vary reports the error
+		}
+	}
+	return changed.GuaranteesLess(r)
 }
 
 // GivenAssumptions returns the settings and parameters that the run r uses, and that Alternatives leaves alone because
@@ -371,4 +381,12 @@ func (r *Run) Guarantees() []string {
 		levels = append(levels, txnproto.MustProtocol(r.Protocol).PromisedTo(l, params))
 	}
 	return levels
+}
+
+// GuaranteesLess reports whether r, a variation of the run o, has staler reads or less durable commits. Guarantees
+// covers the isolation levels.
+func (r *Run) GuaranteesLess(o *Run) bool {
+	skips := func(c txnproto.Cost) bool { return r.Avoids(c) != "" && o.Avoids(c) == "" }
+	return r.MaxStaleness() > o.MaxStaleness() || r.CopiesOfShard() < o.CopiesOfShard() || r.LogsWithinZones() && !o.LogsWithinZones() ||
+		skips(txnproto.CostLogSync) || skips(txnproto.CostReplication)
 }

@@ -19,7 +19,8 @@ type assignments map[string]assignment
 type assignment struct {
 	values []string
 	source source
-	all    bool // the protocols were given as "all"
+	all    bool     // the protocols were given as "all"
+	among  []string // the protocols of all rows: under the key rows, and under protocol if that has only one of them
 	// added is the set of the values, once assign has appended to them. Copies of the assignment share it, so it is valid
 	// only while it has as many elements as values.
 	added map[string]bool

@@ -171,11 +171,13 @@ func (c *compatibility) incompatibleWanting(setting, other, reason string, want 
 }
 
 // skipIncompatible drops the runs whose components are incompatible, and returns a note for each
-// reason. If no run remains, it returns the first run's error.
-func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
+// reason. If no run remains, or none of a protocol that must have one, it returns the error of the first such run.
+func (a assignments) skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 	type cause struct{ setting, value, other, reason, want string }
 	var causes []cause
 	others := map[cause][]string{} // the values of the other setting
+	var insisted []string          // the protocols that must have a run, and have lost one
+	failures := map[string]error{}
 	kept = runs[:0]
 	for i := range runs {
 		var e *parts.IncompatibleError
@@ -191,12 +193,18 @@ func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 		if !slices.Contains(others[c], e.OtherValue) {
 			others[c] = append(others[c], e.OtherValue)
 		}
-		if err == nil {
-			err = failure
+		if p := runs[i].Protocol; failures[p] == nil && a.insistsOn(p, e.Setting) {
+			insisted, failures[p] = append(insisted, p), failure
 		}
+		err = cmp.Or(err, failure)
 	}
 	if len(kept) == 0 {
 		return nil, nil, err
+	}
+	for _, p := range insisted {
+		if !anyRun(kept, func(r *Run) bool { return r.Protocol == p }) {
+			return nil, nil, failures[p]
+		}
 	}
 	for _, c := range causes {
 		subject := "it"

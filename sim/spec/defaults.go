@@ -42,11 +42,16 @@ func protocolDefault(protocol, setting string) string {
 	return ""
 }
 
-// applyProtocol applies the protocol's own defaults to the settings that are not given.
+// applyProtocol applies the protocol's own defaults, and the machinery of its rivals, to the settings that are not given.
 func (d defaults) applyProtocol(r *Run) error {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	if !ok || len(p.Defaults) == 0 {
+	if !ok {
 		return nil
+	}
+	for _, name := range machinery {
+		if !d.given.has(name) && d.given.rivalsDefault(name, r) != "" {
+			d.setAgain(name, r)
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Defaults)) {
 		if !slices.Contains(defaultable, name) {
@@ -91,7 +96,10 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) && !d.clusterRequested() {
 		return []string{one}
 	}
-	if v := f.defaultIn(r); v != "" {
+	if f.Name == "shards" && d.given.needsShardsForCopies(r) {
+		return []string{r.shardsOfCopies()}
+	}
+	if v := cmp.Or(d.given.rivalsDefault(f.Name, r), f.defaultIn(r)); v != "" {
 		if f.Name == "distribution" && v == f.Default {
 			v = cmp.Or(d.given.impliedDistribution(), v)
 		} else if f.Name == "distribution" {
@@ -106,9 +114,10 @@ func (d defaults) values(f *Field, r *Run) []string {
 // this applies the protocol's defaults and fixed settings. It then resets the settings that the run
 // does not use.
 func (d defaults) complete(r *Run) error {
-	if err := cmp.Or(d.applyProtocol(r), d.applyRegions(r)); err != nil {
+	if err := d.applyProtocol(r); err != nil {
 		return err
 	}
+	d.applyRegions(r)
 	if systemNamed(r.Protocol) != nil && !d.given.has("clock-skew") {
 		r.ClockSkew = systemClockSkew
 	}
@@ -225,6 +234,9 @@ func (f *Field) defaultIn(r *Run) string {
 	if d := cmp.Or(protocolDefault(r.Protocol, f.Name), r.impliedDefault(f.Name)); d != "" {
 		return d
 	}
+	if f.Name == "machines" && !r.needsShardPerZone() {
+		return cmp.Or(r.nodesOfNetwork(), f.Default)
+	}
 	common := f.commonDefaultIn(r)
 	if f.Name == "requests" {
 		if usual, _ := strconv.Atoi(common); r.requestsToMoveHotSet() > usual {
@@ -234,7 +246,7 @@ func (f *Field) defaultIn(r *Run) string {
 	return common
 }
 
-// commonDefaultIn is like defaultIn, but ignores the protocol's own defaults and the implied ones.
+// commonDefaultIn is like defaultIn, but ignores the protocol's own defaults, the implied ones and the network's number of nodes.
 func (f *Field) commonDefaultIn(r *Run) string {
 	if d := cmp.Or(r.phaseDefault(f.Name), r.regionalDefault(f.Name)); d != "" {
 		return d

@@ -94,9 +94,9 @@ func TestCalvinCommitBecomesTheSetting(t *testing.T) {
 		"protocol: calvin\nparam: {commit: [default, two-phase]}":               {calvin, twoPhase},
 		"protocol: calvin\nparam: {commit: two-phase}\ncommit: default":         {twoPhase},
 		"protocol: calvin\nparam: {commit: default}\ncommit: two-phase":         {twoPhase},
-		"protocol: [calvin, 2pl]\nparam: {calvin.commit: two-phase}":            {twoPhase, "2pl"},
+		"protocol: [calvin, 2pl]\nparam: {calvin.commit: two-phase}":            {twoPhase, "2pl --log-writes async"},
 		"protocol: 2pl\nparam: {calvin.commit: two-phase}":                      {"2pl"},
-		"protocol: [calvin, 2pl]\nparam: {calvin.commit: [default, two-phase]}": {calvin, "2pl", twoPhase, "2pl --commit two-phase"},
+		"protocol: [calvin, 2pl]\nparam: {calvin.commit: [default, two-phase]}": {calvin, "2pl --log-writes async", twoPhase, "2pl --log-writes async --commit two-phase"},
 	} {
 		if got, _ := migrated(t, "distribution: uniform\nlogic: client\n"+text); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", text, got, want)

@@ -79,15 +79,15 @@ func TestCommaBetweenSelectedZones(t *testing.T) {
 
 func TestZoneErrors(t *testing.T) {
 	for settings, want := range map[string]string{
-		"network=five-regions leaders=londn":   `leaders: the network has no zone "londn" (did you mean "london"?)`,
-		"network=five-regions leaders=tokyo":   "zone tokyo has none of the 3 nodes: want at least 4",
-		"client-zones=tokyo":                   `client-zones: the network has no zone "tokyo": want one of lan`,
-		"region-delay=50ms":                    "region-delay: 50ms has no effect with network lan: want a network of several zones",
-		"client-zones=a:0":                     "optional integer weight from 1 to 1000",
-		"client-zones=a:1.5+b":                 `client-zones: "a:1.5+b" is not allowed`,
-		"client-zones=all:2":                   `client-zones: "all:2" is not allowed`,
-		"client-zones=a:1+a:2":                 "zone a is repeated",
-		"network=three-zones region-delay=11s": `region-delay: "11s" is not allowed: want a round-trip time such as 50ms, from 0s to 10s`,
+		"network=five-regions leaders=londn":         `leaders: the network has no zone "londn" (did you mean "london"?)`,
+		"network=five-regions nodes=3 leaders=tokyo": "zone tokyo has none of the 3 nodes: want at least 4",
+		"client-zones=tokyo":                         `client-zones: the network has no zone "tokyo": want one of lan`,
+		"region-delay=50ms":                          "region-delay: 50ms has no effect with network lan: want a network of several zones",
+		"client-zones=a:0":                           "optional integer weight from 1 to 1000",
+		"client-zones=a:1.5+b":                       `client-zones: "a:1.5+b" is not allowed`,
+		"client-zones=all:2":                         `client-zones: "all:2" is not allowed`,
+		"client-zones=a:1+a:2":                       "zone a is repeated",
+		"network=three-zones region-delay=11s":       `region-delay: "11s" is not allowed: want a round-trip time such as 50ms, from 0s to 10s`,
 		"network=three-zones region-delay=1s fault=pause:n1@1s rpc-timeout=1s":                            "rpc-timeout: 1s is too short",
 		"network=five-regions clients=4 client-zones=dallas+tokyo:9 fault=client-death:zone=dallas@1s+1s": "zone dallas has no clients",
 		"leaders=a+A":           "zone a is repeated",
@@ -96,7 +96,7 @@ func TestZoneErrors(t *testing.T) {
 		"network=absent.md:a+b": "network: absent.md cannot be read",
 		"network=absent.csv":    "network: absent.csv cannot be read",
 		"network=five-regions fault=pause:zone=paris@1s":                     `the network has no zone "paris"`,
-		"network=five-regions fault=crash:zone=tokyo@1s":                     "zone tokyo has no node",
+		"network=five-regions nodes=3 fault=crash:zone=tokyo@1s":             "zone tokyo has no node",
 		"network=five-regions clients=2 fault=client-death:zone=tokyo@1s+1s": "zone tokyo has no clients",
 	} {
 		s := New()

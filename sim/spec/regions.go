@@ -89,22 +89,21 @@ func (r *Run) regionalDefault(setting string) string {
 	return strconv.Itoa(n)
 }
 
-// applyRegions applies the regional defaults. Those of the cluster need the network, which a sweep chooses later.
-func (d defaults) applyRegions(r *Run) error {
+// applyRegions applies the defaults that depend on the zones. Those of the cluster need the network, which a sweep chooses later.
+func (d defaults) applyRegions(r *Run) {
 	if r.Regions != "" {
 		foreign, _ := strconv.ParseFloat(r.WorkloadParam[workloads.ForeignHomeParam], 64) // the workload reports an error
 		r.setParamDefault(workloads.MultiHomeParam, strconv.FormatFloat(max(0, min(regionsMultiHome, 1-foreign)), 'g', 9, 64))
 		r.setParamDefault("warehouses", strconv.Itoa(zoneCount(r.Regions)))
 	}
+	if !r.needsShardPerZone() && zoneCount(r.Network) < 2 {
+		return
+	}
 	for _, name := range []string{"shards", "machines", "replicas"} {
-		if v := r.regionalDefault(name); v != "" && !d.given.has(name) {
-			f, _ := fieldNamed(name)
-			if err := f.set(r, v); err != nil {
-				return err
-			}
+		if !d.given.has(name) {
+			d.setAgain(name, r)
 		}
 	}
-	return nil
 }
 
 // setParamDefault sets a workload parameter, if the workload has it and it is not set.

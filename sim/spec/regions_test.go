@@ -27,7 +27,7 @@ func TestRegionalDefaults(t *testing.T) {
 		five + "workload-param=foreign-home=1":    "5 nodes, 5 shards, 3 replicas, 25 clients, foreign-home=1 multi-home=0",
 		five + "workload=tpcc shards=3":           "5 nodes, 3 shards, 3 replicas, 25 clients, warehouses=5",
 		"regions=rtt:a=0.1/60;b=60/0.1":           "2 nodes, 2 shards, 2 replicas, 10 clients, multi-home=0.1",
-		"network=five-regions":                    "3 nodes, 3 shards, 3 replicas, 24 clients, ",
+		"network=five-regions":                    "5 nodes, 3 shards, 3 replicas, 24 clients, ",
 
 		"network=five-regions workload-param=foreign-home=0": "5 nodes, 5 shards, 3 replicas, 24 clients, foreign-home=0",
 	} {

@@ -138,6 +138,12 @@ var releases = []release{{
 		{backoffMaxName, "100ms", hasImplied(backoffMaxName)},
 		{admissionOrderName, "fifo", hasImplied(admissionOrderName)},
 		{addClientsName, "false", nil},
+		{logWritesName, writesBlocking, func(a assignments, r *Run) bool { return a.rivalsDefault(logWritesName, r) != "" }},
+		{leaderSyncName, syncSerial, func(a assignments, r *Run) bool { return a.rivalsDefault(leaderSyncName, r) != "" }},
+		{"machines", "3", assignments.needsNodesForZones},
+		{"shards", "3", func(a assignments, r *Run) bool {
+			return a.needsShardsForCopies(r) && r.shardsOfCopies() != "3" && !isSQL(r.Workload)
+		}},
 	},
 }, {
 	version: "0.12.0",

@@ -179,7 +179,7 @@ func (a assignments) with(row *namedRow) assignments {
 		delete(own, "duration")
 	}
 	maps.Copy(own, row.given)
-	own["protocol"] = assignment{values: []string{row.protocol.Name}, source: a["protocol"].source}
+	own["protocol"] = a.onlyProtocol(row.protocol.Name)
 	return own
 }
 

@@ -32,6 +32,9 @@ func (s *Spec) newRowSweep() (*rowSweep, error) {
 	if s.rows = s.dropOverriddenRows(rows); len(s.rows) == 0 {
 		return nil, nil
 	}
+	entry := s.given[rowsName]
+	entry.among = s.given.rowProtocols()
+	s.given[rowsName] = entry
 	s.rowIndex.ByCommand = map[string]int{}
 	for _, row := range s.rows {
 		if !row.selects() {

@@ -127,8 +127,10 @@ func (s *Spec) AtDefault(name string) bool {
 		return err == nil && f.Kind != KindMap
 	}
 	hasOwnDefault := func(protocol string) bool { return protocolDefault(protocol, name) != "" }
-	return s.Get(name) == f.Default && name != "requests" && name != "warmup" && !s.given.mayImply(name) &&
-		!slices.ContainsFunc(s.given["protocol"].values, hasOwnDefault)
+	followsZones := (name == "machines" || name == "shards") && (s.given.has(networkName) || s.given.has(regionsName))
+	return s.Get(name) == f.Default && name != "requests" && name != "warmup" && !followsZones &&
+		!s.given.mayImply(name) &&
+		!slices.ContainsFunc(s.given.compared(), hasOwnDefault)
 }
 
 // Expand validates the spec and returns its runs in the order of the report, in which the protocol
@@ -195,7 +197,7 @@ func (s *Spec) tryExpand() ([]Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	runs, skipped, err := skipIncompatible(runs)
+	runs, skipped, err := s.given.skipIncompatible(runs)
 	if err != nil {
 		return nil, err
 	}

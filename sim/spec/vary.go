@@ -49,10 +49,9 @@ func (a assignments) narrowedTo(r *Run) assignments {
 	one := maps.Clone(a)
 	delete(one, togetherName)
 	delete(one, conditionalName)
-	for _, name := range []string{"protocol", "distribution"} { // their defaults are lists too
-		if value := r.Get(name); value != "" {
-			one[name] = assignment{values: []string{value}, source: a[name].source}
-		}
+	one["protocol"] = a.onlyProtocol(r.Protocol)
+	if value := r.Get("distribution"); value != "" { // its default is a list too
+		one["distribution"] = assignment{values: []string{value}, source: a["distribution"].source}
 	}
 	for _, key := range sortedKeys(one) {
 		entry := one[key]

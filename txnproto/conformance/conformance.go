@@ -23,8 +23,7 @@
 //   - No false conflicts: an uncontended transaction neither waits nor aborts, even if it
 //     accesses a row twice. Its Prepare may wait for a timer. Accesses in the order of keys do not deadlock.
 //   - Costs: the controller counts at least one check for each row that is written, unless it declares
-//     in Protocol.Avoids why not, and it declares the [UsedTimestamps]. For a protocol of another module, a
-//     breach is logged as a warning.
+//     in Protocol.Avoids why not, and it declares the [UsedTimestamps].
 //
 // The suite shrinks each failure to a small schedule. It prints the smallest, with the calls of the controllers, the first
 // wrong decision and a command that steps through it, and counts the others. Under go test -v, it also prints each failure
@@ -42,6 +41,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/conformance/draws"
 	"interleave/txnproto/conformance/suite"
 )
 
@@ -77,4 +77,4 @@ func Hold(t *testing.T, p *txnproto.Protocol) { suite.Hold(t, p, property.Defaul
 //
 // As in the built-in protocols, it is free to choose by age the victim of a deadlock, the next waiter, or one of two
 // transactions that prepare at once. A rough age would do for those. The result is also 0 if the controller fails.
-func UsedTimestamps(p *txnproto.Protocol) txnproto.Draws { return suite.UsedTimestamps(p) }
+func UsedTimestamps(p *txnproto.Protocol) txnproto.Draws { return draws.Used(p) }

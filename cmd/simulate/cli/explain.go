@@ -19,7 +19,7 @@ mean times.`
 
 const explainExamples = `  simulate explain --protocol 2pl
   simulate explain --protocol occ --commit two-phase,parallel --svg commit.svg
-  simulate explain --protocol all --network five-regions --nodes 5
+  simulate explain --protocol all --network five-regions
   simulate explain --protocol si --read 1 --ops 4`
 
 // maxExplained is the upper limit on the number of runs that explain compares.

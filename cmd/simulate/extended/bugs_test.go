@@ -27,6 +27,7 @@ type buggy struct {
 }
 
 func (c *buggy) Access(tx *txnproto.Txn, _ *txnproto.Op) txnproto.Answer {
+	c.host.Stats().Checks++
 	switch c.bug {
 	case "panics":
 		var locks []int

@@ -27,6 +27,12 @@ var (
 	})
 )
 
+// Undercharged is only in results up to version 0.11, for code of another module that failed the cost check.
+var Undercharged = define("undercharged", Warning, func(a fields) message.Message {
+	return message.Sprintf("warning: %s is charged too little for %s, so its results are too good%v",
+		a.Protocol, a.Detail, message.CommandLineOnly("; see --details"))
+})
+
 // The wording below is that of releases up to 0.4, which stored only text. It must not follow
 // changes in kinds.go.
 

@@ -134,10 +134,6 @@ var (
 	LeakedRecord = define("leaked-record", Remark, func(a fields) message.Message {
 		return message.Sprintf("leak: %s after all commits have ended; the commit protocol must call Forget", a.Detail)
 	})
-	Undercharged = define("undercharged", Warning, func(a fields) message.Message {
-		return message.Sprintf("warning: %s is charged too little for %s, so its results are too good%v",
-			a.Protocol, a.Detail, message.CommandLineOnly("; see --details"))
-	})
 )
 
 // Notes on what the protocol and the workload model.

@@ -42,7 +42,7 @@ const (
 	OtherMix        Kind = "other-mix"        // the commits are a lighter mix than the rival's; value is the share of a class
 	FewerWrites     Kind = "fewer-writes"     // transactions do and log less than the rival's; value is their mean number of operations
 	LongerDeadline  Kind = "longer-deadline"  // it leads by commits that would miss the rival's deadline; value is their share
-	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival
+	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival, or serves stale reads
 	Async           Kind = "async"            // it can lose commits with a region, unlike the rival
 	UnequalSettings Kind = "unequal-settings" // it leads with settings that it chose itself, and that the rival lacks
 	FewerLatches    Kind = "fewer-latches"    // it leads without latches in steps where the rival has them, and the rival waits for latches

@@ -11,23 +11,31 @@ import (
 	"interleave/txnproto/engine/execmode"
 )
 
-// sharable lists the settings that a protocol may choose itself, and that its rivals can be given too. Those that a
-// model of a whole system fixes are part of its design, and many protocols refuse them.
+// sharable lists the settings that a protocol may choose itself. Its rivals get its log by default, so log-writes and
+// leader-sync differ only if a spec asks for that, or has an earlier version.
 var sharable = []string{"logic", "commit", "log-writes", "leader-sync"}
 
 // OfLead returns a caveat if the leader chose a setting itself that a side behind it lacks. The lead may then be that of
-// the setting, and not of the protocol. The advice makes all sides equal, including those that share the lead.
+// the setting, and not of the protocol. The advice makes all sides equal where their designs allow it, including those
+// that share the lead.
 func OfLead(leader Side, behind, all []Side) List {
 	for _, rival := range behind {
 		advantages := slices.DeleteFunc(slices.Clone(sharable), func(setting string) bool {
-			return !leader.chose(setting) || !rival.lacks(setting, leader, all)
+			isInteractive := setting == "logic" && !leader.Runs[0].Settings().StoredProcedures // which is no advantage
+			return isInteractive || !leader.chose(setting) || !rival.lacks(setting, leader, all)
 		})
+		advice := equalizing(leader, all)
+		if leader.chose(fullReplication) && leader.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil && !leader.sameProtocol(rival) {
+			advantages, advice = append(advantages, fullReplication), advice.Set(fullReplication, "sync")
+		}
 		if len(advantages) > 0 {
-			return List{{Kind: UnequalSettings, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(advantages, ","), Advice: equalizing(leader, all)}}
+			return List{{Kind: UnequalSettings, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(advantages, ","), Advice: advice}}
 		}
 	}
 	return nil
 }
+
+const fullReplication = "full-replication"
 
 // equalizing returns settings that all sides accept, and under which none has chosen a value that another lacks. They
 // are the leader's where possible.
@@ -39,10 +47,13 @@ func equalizing(leader Side, all []Side) (advice note.Changes) {
 		if other := slices.IndexFunc(candidates, func(s Side) bool { return s.dictates(setting, leader, all) }); other >= 0 {
 			at = other
 		}
-		if at < 0 || leader.Runs[0].FixedSettings[setting] != "" && candidates[at].valueOf(setting) != leader.valueOf(setting) { // it would refuse
+		if at < 0 {
 			continue
 		}
 		model := candidates[at]
+		if slices.ContainsFunc(all, func(s Side) bool { return s.fixes(setting) && s.lacks(setting, model, all) }) {
+			continue
+		}
 		unequal := slices.ContainsFunc(all, func(s Side) bool { return (s.chose(setting) || model.chose(setting)) && s.lacks(setting, model, all) })
 		// A deterministic protocol that becomes interactive would choose a commit protocol of its own.
 		if unequal || setting == "commit" && becomesInteractive {
@@ -57,14 +68,14 @@ func equalizing(leader Side, all []Side) (advice note.Changes) {
 
 // dictates reports whether all sides must take the value that s has of a setting, because it cannot take the leader's.
 func (s Side) dictates(setting string, leader Side, all []Side) bool {
-	replicated := func(o Side) bool { return o.chose("full-replication") }
+	replicated := func(o Side) bool { return o.chose(fullReplication) }
 	switch {
 	case s.valueOf(setting) == "":
 		return false
 	case setting == "logic" && slices.ContainsFunc(all, replicated): // full replication needs stored procedures
 		return replicated(s)
 	case setting == "logic": // no rival can copy the lack of a commit protocol, which an interactive leader has too
-		return leader.needsNoCommit() && s.lacks(setting, leader, all)
+		return s.fixes(setting) || leader.needsNoCommit() && s.lacks(setting, leader, all)
 	case setting == "commit": // a protocol that exposes uncommitted writes refuses some commit protocols
 		p, known := txnproto.ProtocolNamed(s.Runs[0].Protocol())
 		return known && execmode.ReleasesEarly(p)
@@ -75,25 +86,32 @@ func (s Side) dictates(setting string, leader Side, all []Side) bool {
 
 func (s Side) chose(setting string) bool { return runset.OwnSettings(s.Runs[0])[setting] != "" }
 
+func (s Side) fixes(setting string) bool { return s.Runs[0].FixedSettings[setting] != "" }
+
+func (s Side) sameProtocol(o Side) bool {
+	return s.Runs[0].Settings().ProtocolLabel == o.Runs[0].Settings().ProtocolLabel
+}
+
 func (s Side) needsNoCommit() bool {
 	return runset.Execution(s.Runs[0]).Commit == result.NoCommitProtocol
 }
 
-// lacks reports whether the protocol of s could have the model's value of a setting, but has it on none of the sides.
+// lacks reports whether a setting applies to the protocol of s, which has the model's value on none of the sides.
 func (s Side) lacks(setting string, model Side, all []Side) bool {
 	want := model.valueOf(setting)
-	if want == "" || s.valueOf(setting) == "" || s.Runs[0].FixedSettings[setting] != "" {
+	if want == "" || s.valueOf(setting) == "" {
 		return false
 	}
-	return !slices.ContainsFunc(all, func(o Side) bool {
-		return o.Runs[0].Settings().ProtocolLabel == s.Runs[0].Settings().ProtocolLabel && o.valueOf(setting) == want
-	})
+	return !slices.ContainsFunc(all, func(o Side) bool { return o.sameProtocol(s) && o.valueOf(setting) == want })
 }
 
 // valueOf returns the value of a setting that was in effect, or "" if the setting does not apply to the side.
 func (s Side) valueOf(setting string) string {
 	r := s.Runs[0]
+	p, known := txnproto.ProtocolNamed(r.Protocol())
 	switch e := runset.Execution(r); {
+	case setting == "leader-sync" && known && p.Avoids[txnproto.CostReplication] != "": // its commits do not wait for that log
+		return ""
 	case slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
 		return ""
 	case setting == "commit":

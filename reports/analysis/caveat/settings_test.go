@@ -30,7 +30,8 @@ func TestLeadsThatRestOnSettings(t *testing.T) {
 	want(t, "unequal-settings 0 --logic client --commit two-phase --log-writes async", lead(calvin, locking))
 	want(t, "unequal-settings 0 --log-writes async", lead(system, locking))
 	want(t, "", lead(locking, aria, calvin))                                              // it leads despite their settings
-	want(t, "", lead(aria, system))                                                       // a system cannot be given them
+	want(t, "", lead(system, calvin))                                                     // being interactive is no advantage
+	want(t, "unequal-settings 0 --logic client --log-writes blocking", lead(aria, system))   // the system's design fixes its logic
 	want(t, "", lead(aria, locking, protocol("2pl", "coordinator-log", "logic", "node"))) // an equal row is shown
 	want(t, "unequal-settings 0 --log-writes async", lead(calvin, protocol("2pl", "two-phase", "logic", "node")))
 	want(t, "", lead(calvin, protocol("2pl", "two-phase", "logic", "node", "log-writes", "async")))

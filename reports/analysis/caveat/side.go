@@ -45,6 +45,8 @@ func against(m metric.Metric, s, rival Side) List {
 	// As in every ranking, serializability and strict serializability count as equal.
 	if level := s.level(); level < min(rival.level(), history.Serializable) {
 		all = append(all, Caveat{Kind: Weaker, Detail: s.Runs[0].Isolation.Promised})
+	} else if s.StalerThan(rival) {
+		all = append(all, Caveat{Kind: Weaker, Detail: "stale reads"})
 	}
 	if s.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil {
 		all = append(all, Caveat{Kind: Async})
@@ -53,6 +55,21 @@ func against(m metric.Metric, s, rival Side) List {
 		all[i].Side, all[i].Rival = s.Name, rival.Name
 	}
 	return all
+}
+
+// StalerThan reports whether s reads old snapshots at followers, while a rival with as much isolation does not.
+func (s Side) StalerThan(rival Side) bool {
+	return s.readsStale() && !rival.readsStale() && rival.level() >= min(s.level(), history.Serializable)
+}
+
+func (s Side) readsStale() bool {
+	return slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.FollowerReads != nil && r.FollowerReads.Transactions > 0 })
+}
+
+// IgnoresWorkload reports whether the protocol ran without a part of the workload's meaning that it cannot honour.
+func (s Side) IgnoresWorkload() bool {
+	_, found := note.Find(s.Runs[0].NoteDetails, note.WaitClauseIgnored, note.PrioritiesIgnored)
+	return found
 }
 
 func (s Side) level() history.Level {

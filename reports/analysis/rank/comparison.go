@@ -89,6 +89,9 @@ func arrange(by By, set *runset.Set, l dimension.Layout, promoted []dimension.Di
 	}
 	c.nameRows()
 	c.shareBaselines()
+	for i := range c.Configurations {
+		c.Configurations[i].markStaler()
+	}
 	// Unlimited values come last.
 	slices.SortStableFunc(c.Configurations, func(x, y Configuration) int { return x.unlimitedValues() - y.unlimitedValues() })
 	c.checkBounds()

@@ -101,14 +101,23 @@ func InRowOrder(all []Variant) []Variant {
 }
 
 // Contenders returns the variants that compete for the lead, best first. These are the serializable variants or, if
-// there are none, the weaker ones. Variants without isolation are returned only if there are no others.
+// there are none, the weaker ones. Variants without isolation or with staler reads are returned only if there are no
+// others.
 func (conf *Configuration) Contenders() []Variant {
 	if strong := conf.ByRank(true); len(strong) > 0 {
 		return strong
 	}
 	weak := conf.ByRank(false)
-	if others := slices.DeleteFunc(slices.Clone(weak), func(v Variant) bool { return v.UpperBound() }); len(others) > 0 {
+	if others := slices.DeleteFunc(slices.Clone(weak), func(v Variant) bool { return v.UpperBound() || v.staler }); len(others) > 0 {
 		return others
 	}
 	return weak
+}
+
+// markStaler marks the variants that rank as weaker because of their stale reads.
+func (conf *Configuration) markStaler() {
+	for i := range conf.Variants {
+		v := &conf.Variants[i]
+		v.staler = slices.ContainsFunc(conf.Variants, func(o Variant) bool { return v.side().StalerThan(o.side()) })
+	}
 }

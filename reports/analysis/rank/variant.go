@@ -27,6 +27,8 @@ type Variant struct {
 	Value     result.Interval   // the mean of the ranking's metric
 	samples   []result.Interval // the metric in each run
 	Undefined bool              // the metric is undefined in at least one run
+	// staler is set if it serves stale reads, and a rival with as much isolation does not. It then ranks as weaker.
+	staler bool
 }
 
 // NewVariant returns the variant of runs that differ only in their seeds. REQUIRES: there is at least one.
@@ -94,11 +96,12 @@ func (v *Variant) State() steady.State { return steady.Of(v.Runs...) }
 // Unsteady reports whether the runs are not in steady state.
 func (v *Variant) Unsteady() bool { return v.State().NotSteady() }
 
-// Serializable reports whether the protocol guarantees serializability or strict serializability.
+// Serializable reports whether the protocol guarantees serializability or strict serializability, and its reads are as
+// fresh as those of its rivals.
 func (v *Variant) Serializable() bool {
 	switch v.Runs[0].Isolation.Promised {
 	case history.Serializable.String(), history.StrictSerializable.String():
-		return true
+		return !v.staler
 	default:
 		return false
 	}
@@ -119,12 +122,13 @@ type Exclusion int
 
 // The reasons, in order of precedence.
 const (
-	NotExcluded Exclusion = iota
-	Collapsed             // a run stopped making progress, or had a growing backlog
-	NoPeak                // no load is stable and meets the condition of the search for its peak
-	Undefined             // the metric is undefined in a run
-	NoIsolation           // the protocol guarantees no isolation
-	Failed                // a run failed a check, or reached a limit
+	NotExcluded   Exclusion = iota
+	Collapsed               // a run stopped making progress, or had a growing backlog
+	NoPeak                  // no load is stable and meets the condition of the search for its peak
+	Undefined               // the metric is undefined in a run
+	NoIsolation             // the protocol guarantees no isolation
+	Failed                  // a run failed a check, or reached a limit
+	OtherWorkload           // the protocol ignores the workload's NOWAIT, SKIP LOCKED or priorities, and so ran another workload
 )
 
 // Exclusion returns the reason why v is not ranked, if there is one.
@@ -140,6 +144,8 @@ func (v *Variant) Exclusion() Exclusion {
 		return NoIsolation
 	case state.Failure != nil:
 		return Failed
+	case v.side().IgnoresWorkload():
+		return OtherWorkload
 	default:
 		return NotExcluded
 	}

@@ -65,6 +65,8 @@ var advantages = map[string]string{
 	"commit":      "uses another commit protocol",
 	"log-writes":  "keeps working while its log is written to disk",
 	"leader-sync": "replicates its log while writing it to disk",
+
+	"full-replication": "commits without waiting for another region",
 }
 
 func unequalSettings(c statement) string {

@@ -427,6 +427,7 @@ func (t *conclusionText) unranked() Sentence {
 func exclusionVerb(standings []rank.Standing) string {
 	verbs := map[rank.Exclusion]string{
 		rank.Collapsed: "fails to sustain the load", rank.NoPeak: "has no peak", rank.Undefined: "has an undefined value", rank.Failed: "has a failed run",
+		rank.OtherWorkload: "ignores a part of the workload",
 	}
 	var all []string
 	for _, s := range standings {

@@ -103,7 +103,7 @@ func ExclusionText(v *rank.Variant) string {
 		return caveattext.Mark(caveat.NoPeak)
 	case rank.Undefined:
 		return caveattext.Mark(caveat.Undefined)
-	case rank.NoIsolation:
+	case rank.NoIsolation, rank.OtherWorkload:
 		return "unranked"
 	case rank.Failed:
 		return caveattext.Mark(caveat.Failed)

@@ -26,12 +26,11 @@ type Report struct {
 	Failures []*Failure // as drawn, in order
 	Shrunk   *Failure   // the simplest form of the first; nil if it was not shrunk
 
-	seed         rng.Seed
-	shrinkRuns   int
-	compared     int              // runs that both hashicorp/raft and its model executed
-	inDoubt      int              // runs in which a client or a participant had to ask for a commit's outcome
-	undercharged []int            // numbers of the cases whose cost check gave a warning
-	excused      map[excuse][]int // case numbers
+	seed       rng.Seed
+	shrinkRuns int
+	compared   int              // runs that both hashicorp/raft and its model executed
+	inDoubt    int              // runs in which a client or a participant had to ask for a commit's outcome
+	excused    map[excuse][]int // case numbers
 
 	protocols, workloads, sizes, replication, faults tally // runs that have each
 	unhealed                                         tally // runs with a fault that never heals
@@ -93,9 +92,6 @@ func (r *Report) add(number int, o outcome) {
 		}
 		if slices.ContainsFunc(res.Resources.Messages, isRecovery) {
 			r.inDoubt++
-		}
-		if slices.ContainsFunc(res.Checks, func(c result.Check) bool { return c.Status == result.CheckWarning }) {
-			r.undercharged = append(r.undercharged, number)
 		}
 		if _, inexact := note.Find(res.NoteDetails, note.ModelInexact); !inexact && sim.HasExactModel(&o.run) {
 			r.compared++
@@ -197,9 +193,6 @@ func (r *Report) Text(program suggest.Program) string {
 		if cases := r.excused[e.excuse]; len(cases) > 0 {
 			row(e.label, units.Plural(len(cases), "run")+" "+e.why, caseList(cases))
 		}
-	}
-	if cases := r.undercharged; len(cases) > 0 {
-		row("WARNING", units.Plural(len(cases), "run")+" failed the cost check", caseList(cases))
 	}
 	r.writeFailures(&t, program)
 	return t.String()

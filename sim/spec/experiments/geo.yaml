@@ -18,6 +18,12 @@ figures: [throughput, latency]
 
 protocol: [calvin, slog, detock, spanner, cockroach]
 full-replication: async
+conditional: # each design writes its log as it does alone
+  - protocol=calvin => leader-sync=serial
+  - protocol=slog => leader-sync=serial
+  - protocol=detock => leader-sync=serial
+  - protocol=spanner => leader-sync=parallel
+  - protocol=cockroach => leader-sync=parallel
 workload-param:
   multi-home: [0, 0.1, 0.25, 0.5, 1]
 

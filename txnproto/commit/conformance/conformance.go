@@ -13,8 +13,7 @@
 // hot rows, and with scans and inserts. A system with fewer shards omits the faults of those that it lacks.
 //
 // A run must pass all checks of docs/reference/checks.md, which include that every branch and coordination
-// ends, and must leave no kept record behind. For a protocol of another module, a failed cost check is
-// logged as a warning.
+// ends, and must leave no kept record behind.
 package conformance
 
 import (
@@ -28,7 +27,6 @@ import (
 	"interleave/internal/base/parts"
 	"interleave/internal/base/shell"
 	"interleave/reports"
-	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -81,7 +79,6 @@ type suite struct {
 
 	runs, accepted int
 	skipped        []string
-	warning        string // the first of the cost check
 }
 
 // commitSuite tests a commit protocol under several controllers.
@@ -105,9 +102,6 @@ func (s *suite) test(t testing.TB) {
 	}
 	for _, why := range s.skipped {
 		t.Logf("skipped: %s", why)
-	}
-	if s.warning != "" {
-		t.Logf("WARNING: the cost check failed: %s", s.warning)
 	}
 	t.Logf("%s: %d runs passed under %d of %d settings", s.name, s.runs, s.accepted, len(s.settings))
 }
@@ -214,11 +208,6 @@ func runRecovering(ctx context.Context, run spec.Run) (result *reports.Result, e
 func (s *suite) judge(r *reports.Result) error {
 	if r.Verdict != reports.VerdictOK {
 		return fmt.Errorf("%s: %s", r.Verdict, r.Why)
-	}
-	for _, c := range r.Checks {
-		if c.Status == result.CheckWarning && s.warning == "" {
-			s.warning = c.Detail + "\n" + shell.Requote(r.Command)
-		}
 	}
 	if leak, found := note.Find(r.NoteDetails, note.LeakedRecord); found {
 		return errors.New(leak.Text)

@@ -82,8 +82,6 @@ type Failure struct {
 	Random bool
 	// Size is the number of steps, or if they are not known, of lines.
 	Size int
-	// Warning is set for a finding that does not fail the suite.
-	Warning bool
 	// NotExercised is set if the check has neither failed nor shown that the property holds. Text says why.
 	NotExercised bool
 	// Hang and Unrepeatable are those of a userbug.Error.

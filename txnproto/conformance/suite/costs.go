@@ -2,29 +2,25 @@ package suite
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/draws"
 	"interleave/txnproto/internal/mockhost"
 )
 
 // costs checks those that a protocol accounts for itself. The engine charges the others, which every run on a cluster checks.
 func (x explorer) costs() error {
-	err := cmp.Or(x.countsChecks(), x.declaresTimestamps())
-	if err != nil && !errors.As(err, new(notExercised)) && !isBuiltin(x.p) {
-		return warning{err}
-	}
-	return err
+	return cmp.Or(x.countsChecks(), x.declaresTimestamps())
 }
 
 // declaresTimestamps leaves the built-in protocols to their sources. Aria numbers the transactions of a batch without an oracle.
 func (x explorer) declaresTimestamps() error {
-	if x.under.Draws&txnproto.DrawsBegin != 0 || isBuiltin(x.p) {
+	if isBuiltin(x.p) {
 		return nil
 	}
-	if missing := UsedTimestamps(x.p) &^ x.under.Draws; missing != 0 {
+	if missing := draws.Undeclared(x.p); missing != 0 {
 		return fmt.Errorf("%s decides conflicts by timestamps that it gets for free: declare %s", x.p.Name,
 			mockhost.Term(x.p, "in Protocol.Draws that it draws one "+missing.String(), "timestamps"))
 	}

@@ -95,7 +95,7 @@ func firstFailure(checks []check) *property.Failure {
 
 // describeFailure returns the failure of a check.
 func describeFailure(c check, err error) *property.Failure {
-	f := &property.Failure{Check: c.name, Random: c.property == propertyDeterminism, Warning: errors.As(err, new(warning)), NotExercised: errors.As(err, new(notExercised))}
+	f := &property.Failure{Check: c.name, Random: c.property == propertyDeterminism, NotExercised: errors.As(err, new(notExercised))}
 	if bug, ok := errors.AsType[*userbug.Error](err); ok {
 		f.Summary, f.Hang, f.Unrepeatable = bug.Summary, bug.Hang, bug.Unrepeatable
 	}

@@ -19,9 +19,6 @@ type check struct {
 	run      func() error
 }
 
-// warning is a finding that does not fail the suite.
-type warning struct{ error }
-
 // notExercised says why a check has shown nothing, although it has run.
 type notExercised string
 

@@ -49,9 +49,7 @@ func runChecks(t *testing.T, p *txnproto.Protocol, checks []check) string {
 		t.Run(c.name, func(t *testing.T) {
 			ran++
 			err := c.runGuarded()
-			if errors.As(err, new(warning)) {
-				t.Logf("WARNING: %v", err)
-			} else if errors.As(err, new(notExercised)) {
+			if errors.As(err, new(notExercised)) {
 				t.Logf("not exercised: %v", err)
 			} else if err != nil {
 				failures = append(failures, newFailure(c, t.Name(), err))

@@ -5,15 +5,16 @@ import (
 	"testing"
 
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/draws"
 )
 
-func TestFreeTimestampsGetAWarning(t *testing.T) {
+func TestFreeTimestampsFail(t *testing.T) {
 	p := waitDieWith(noBug)
 	if err := explorerOf(p, quickEffort).declaresTimestamps(); err != nil {
 		t.Error(err)
 	}
 	p.Draws = 0
-	if err := explorerOf(p, quickEffort).declaresTimestamps(); err == nil || !strings.Contains(err.Error(), "when a request begins") {
+	if err := explorerOf(p, quickEffort).costs(); err == nil || !strings.Contains(err.Error(), "when a request begins") {
 		t.Errorf("got %v, want the missing declaration", err)
 	}
 }
@@ -29,7 +30,7 @@ func TestUsedTimestamps(t *testing.T) {
 		txnproto.DrawsBegin: {txnproto.MustProtocol("to"), txnproto.MustProtocol("mvto"), waitDieWith(newTimestamp), byID},
 	} {
 		for _, p := range protocols {
-			if got := UsedTimestamps(p); got != want {
+			if got := draws.Used(p); got != want {
 				t.Errorf("%s: got %q, want %q", p.Name, got, want)
 			}
 		}

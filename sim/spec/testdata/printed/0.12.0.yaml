@@ -209,8 +209,8 @@ workload-param:
 #replicas: 3 # replicas per shard, each on a different node
 #nodes: 3 # number of nodes, each with its own CPUs and log disk
 #replication: raft # log replication: raft (hashicorp/raft in virtual time), quorum (its exact, faster model, without failures) or none
-#leader-sync: [serial, parallel] # when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)
-#log-writes: [blocking, async] # what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)
+#leader-sync: [parallel, serial] # when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)
+#log-writes: async # what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)
 #placement: hash # partitioning of keys across shards: hash or range
 #commit: default # atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with --logic client
 #read-path: lease # who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)

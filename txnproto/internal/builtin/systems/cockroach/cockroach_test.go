@@ -98,7 +98,7 @@ func TestConsensusRounds(t *testing.T) {
 		"param=parallel-commit=false": {2, 2},
 		"param=pipelining=false":      {3, 2.5}, // the first intent lasts three rounds, the second two
 	} {
-		r := run(t, immediate+twoWrites+"network=five-regions leaders=dallas client-zones=dallas requests=10 extend=none think=1s "+settings)
+		r := run(t, immediate+twoWrites+"network=five-regions nodes=3 leaders=dallas client-zones=dallas requests=10 extend=none think=1s "+settings)
 		latency := float64(r.Latency.MeanNS) / float64(round)
 		intents := float64(r.ProtocolExtra["intent-time"]) / float64(2*r.Committed) / float64(round)
 		if latency < 0.9*want.latency || latency > 1.15*want.latency || intents < 0.85*want.intents || intents > 1.15*want.intents {

@@ -1,4 +1,5 @@
-package suite
+// Package draws finds the timestamps by which a protocol decides conflicts, by playing a few of them on the mock host.
+package draws
 
 import (
 	"slices"
@@ -7,25 +8,21 @@ import (
 	"interleave/txnproto/internal/mockhost"
 )
 
-// UsedTimestamps implements conformance.UsedTimestamps.
-func UsedTimestamps(p *txnproto.Protocol) txnproto.Draws {
+// Used implements conformance.UsedTimestamps.
+func Used(p *txnproto.Protocol) txnproto.Draws {
 	if p.Sequenced { // Its order is that of its sequencer.
 		return 0
 	}
 	var runs [numAges][]mockhost.Decision
-	err := guarded(func() error {
-		for a := range numAges {
-			e := mockhost.NewExecution(p, a.conflicts())
-			if err := e.Run(); err != nil {
-				return err
-			}
-			runs[a] = e.Decisions()
+	defer func() { _ = recover() }() // A controller that fails shows nothing. Its tests and its runs report the failure.
+	for a := range numAges {
+		e := mockhost.NewExecution(p, a.conflicts())
+		if e.Run() != nil {
+			return 0
 		}
-		return nil
-	})
+		runs[a] = e.Decisions()
+	}
 	switch {
-	case err != nil:
-		return 0
 	case decideDifferently(runs[olderAttempt], runs[olderRequest]):
 		return txnproto.DrawsBegin
 	case decideDifferently(runs[olderRequest], runs[younger]):
@@ -33,6 +30,16 @@ func UsedTimestamps(p *txnproto.Protocol) txnproto.Draws {
 	default:
 		return 0
 	}
+}
+
+// Undeclared returns the timestamps that p uses under its default parameters, but does not declare.
+func Undeclared(p *txnproto.Protocol) txnproto.Draws {
+	params, _ := txnproto.NewParams(p.Name, p.Params, nil) // the defaults are valid
+	declared := p.Under(params).Draws
+	if declared&txnproto.DrawsBegin != 0 {
+		return 0
+	}
+	return Used(p) &^ declared
 }
 
 // age is that of a retry, relative to its rival.
@@ -64,7 +71,7 @@ func (a age) conflicts() mockhost.Schedule {
 			}
 			rivalBegins := [numAges]int{olderAttempt: 3, olderRequest: 2, younger: 0}[a]
 			s.Steps = append(s.Steps, slices.Insert(begins, rivalBegins, mockhost.Step{Kind: mockhost.StepBegin, Txn: rival})...)
-			s.Steps = append(s.Steps, mockhost.Step{Txn: first, Op: read(0)}) // Without a program, it could not begin.
+			s.Steps = append(s.Steps, mockhost.Step{Txn: first, Op: txnproto.Op{Kind: txnproto.Read}}) // Without a program, it could not begin.
 			roles := [...]int{1: rival, 2: retry}
 			if retryGoesFirst {
 				roles = [...]int{1: retry, 2: rival}
