@@ -42,7 +42,7 @@ var tableCases = []struct{ text, want string }{
 	{"throughput,deadlocks,deadlocks/commit\n1,2,0.5\n", "deadlocks/commit[0.5] not comparing deadlocks"},
 	{"clients,throughput\n8.0,2\n", "clients 8 throughput[2]"},
 	{"throughput,abort_ratio\n#N/A,0.5\n", "abort_ratio[0.5] ignoring throughput in the rows where it has no value: 2"},
-	{"clients,SILO,occ\n1,5,6\n2,7,n/a\n", "ignoring occ in the rows where it has no value: 3"},
+	{"clients,throughput,abort_ratio\n1,5,0.1\n2,n/a,0.2\n", "ignoring throughput in the rows where it has no value: 3"},
 	{"throughput,clients\n#DIV/0!,1\n", `row 2, column 1: throughput: "#DIV/0!" is not allowed`},
 	{"duration,deadlocks\n1s,2\n", "deadlocks[2]"},
 

@@ -49,7 +49,9 @@ func (a assignments) narrowedTo(r *Run) assignments {
 	one := maps.Clone(a)
 	delete(one, togetherName)
 	delete(one, conditionalName)
-	one["protocol"] = a.onlyProtocol(r.Protocol)
+	if r.Protocol != "" {
+		one["protocol"] = a.onlyProtocol(r.Protocol)
+	}
 	if value := r.Get("distribution"); value != "" { // its default is a list too
 		one["distribution"] = assignment{values: []string{value}, source: a["distribution"].source}
 	}
