@@ -97,7 +97,7 @@ func (q *question) addDeclared(assumptions, designChoices bool) {
 // others. The arguments say which of the two are wanted. It returns the trials that it has added.
 func (q *question) addAs(t *trial, assumption, designChoice bool) (added []*trial) {
 	rest := t.withoutRedesignedRows()
-	if assumption && (!t.isDesignChoice() || slices.Contains(rest.changed, true)) && q.add(rest) {
+	if assumption && (!t.isDesignChoice() || rest.canChangeOrder()) && q.add(rest) {
 		added = append(added, rest)
 	}
 	if designChoice && t.isDesignChoice() && q.add(t) {

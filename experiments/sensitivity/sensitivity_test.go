@@ -132,7 +132,7 @@ func TestFindsAReversalAndItsThreshold(t *testing.T) {
 			t.Errorf("metric %q: got %+v, %+v", metric, x, x.Threshold)
 		}
 		wantText(t, r, senstext.Brief, "occ overtakes 2pl", "first place under 1")
-		wantText(t, r, senstext.Full, "×) moves", "--clients 1 (")
+		wantText(t, r, senstext.Full, "Margin 2pl/occ (1.41×)", "--clients 1 (")
 	}
 	// The values of --vary replace the search over load.
 	if r := analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute); reversalsOf(r) != "2pl --clients 12" || r.Questions[0].Load != nil {
@@ -367,7 +367,7 @@ func TestListsMakeQuestionsAndRows(t *testing.T) {
 func TestAlternatives(t *testing.T) {
 	for _, c := range []struct{ flags, has, lacks string }{
 		{twoProtocols, "--logic node|--timestamps oracle|--commit parallel|--mpl 6|--replicas 5 --nodes 5|--rmw 0.1|--param 2pl.detect=probe|--network five-regions", "eight-regions|detect=off|--leaders|--seed|--commit two-phase"},
-		{twoProtocols + " --machines 3 --update 0.5 --param detect=probe", "--replicas 1", "--machines|--rmw|2pl.detect="},
+		{twoProtocols + " --machines 3 --update 0.5 --param detect=probe", "--commit parallel", "--replicas|--machines|--rmw|2pl.detect="},
 		{twoProtocols + " --network three-zones", "--client-zones tokyo-1 --leaders tokyo-1|--workload-param txn-shards=1", "--network"},
 		{twoProtocols, "--fresh-keys|--clock-skew 20ms --timestamps clock|--think|--loss|--bandwidth|--latch|--cpu-message", "--param"},
 		{"--protocol spanner,calvin --network five-regions --nodes 5", "--followers next|--cpu-sequence|--region-delay", "--logic client|--leader-sync serial|--full-replication|--param calvin"},

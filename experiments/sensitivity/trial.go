@@ -122,6 +122,12 @@ func (t *trial) withoutRedesignedRows() *trial {
 	return &rest
 }
 
+// canChangeOrder reports whether the trial changes a row, and leaves it a rival.
+func (t *trial) canChangeOrder() bool {
+	rows := slices.DeleteFunc(slices.Clone(t.runs), func(r *spec.Run) bool { return r == nil })
+	return len(rows) > 1 && slices.Contains(t.changed, true)
+}
+
 var errDesignChoice = errors.New("it would replace a part of the protocol's own design")
 
 // add adds a trial, unless it has no effect or repeats another.
