@@ -87,6 +87,9 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 		return nil, err
 	}
 	runs, err := s.Expand()
+	for i := 0; err == nil && i < len(runs); i++ { // A protocol that is refused would give its log to its rivals.
+		err = checkProtocol(&runs[i])
+	}
 	for i := 0; err == nil && i < len(runs); i++ {
 		err = check(s, &runs[i])
 	}
@@ -215,7 +218,7 @@ func check(s *spec.Spec, run *spec.Run) error {
 	if s.GivenFor(run, "add-clients") && run.AddsClients() {
 		return refuse("add-clients", "true", "a real run has a fixed number of clients", "false")
 	}
-	return cmp.Or(checkProtocol(run), checkLoad(run), checkArrivals(run), checkCluster(run), checkOthers(run))
+	return cmp.Or(checkLoad(run), checkArrivals(run), checkCluster(run), checkOthers(run))
 }
 
 func checkProtocol(run *spec.Run) error {
