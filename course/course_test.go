@@ -111,7 +111,7 @@ func TestOnlyADeadlockFailsAScriptThatEndsBlocked(t *testing.T) {
 	for rest, want := range map[string]string{ // order: the cases are independent
 		"": "", "C: update t set n = 3 where id = 1;": "", cycle: "A B", cycle + "C: begin; A: commit; B: commit;": "A B",
 	} {
-		a, err := Solve(&Request{Text: start + rest, Protocols: "2pl", Params: []string{"detect=off"}})
+		a, err := Solve(&Request{Text: start + rest, Selection: Selection{Protocols: "2pl", Params: []string{"detect=off"}}})
 		if err != nil {
 			t.Fatal(err)
 		}

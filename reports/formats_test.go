@@ -183,11 +183,17 @@ func TestStoredProceduresInDifferencesAndCrossovers(t *testing.T) {
 	if m := runset.MeansOverSeeds(results)[1]; m.Protocol != "b" || m.Base != "a" || m.Settings["logic"] != "node" {
 		t.Errorf("means of %s with %v are paired with %q, want those of b with logic node paired with a", m.Protocol, m.Settings, m.Base)
 	}
-	if got := rank.ConfirmedCrossovers(rank.By{}, results); len(got) != 1 || got[0].Protocol != "b" || got[0].Overtaken != "a" {
-		t.Errorf("crossovers %+v, want b to overtake a", got)
+	if got := rank.ConfirmedCrossovers(rank.By{}, results); len(got) != 0 {
+		t.Errorf("crossovers %+v, want none, because stored procedures may explain the lead of b", got)
 	}
-	if text, want := summaryLine(t, results...), "and b (stored procedures) for clients 2"; !strings.Contains(text, want) {
+	if text, want := summaryLine(t, results...), "unlike a, b (clients 2) runs transactions on the nodes"; !strings.Contains(text, want) {
 		t.Errorf("no %q in %s", want, text)
+	}
+	for i := 0; i < len(results); i += 2 {
+		results[i] = fake.Executed("a", 100, *results[i+1].Execution, "logic", "node", "seed", i/4, "clients", i/2%2+1)
+	}
+	if got := rank.ConfirmedCrossovers(rank.By{}, results); len(got) != 1 || got[0].Protocol != "b" || got[0].Overtaken != "a" {
+		t.Errorf("crossovers %+v, want b to overtake a if both have stored procedures", got)
 	}
 }
 

@@ -211,7 +211,7 @@ func TestVerdictNamesWhatRegressedAndWhatWasFixed(t *testing.T) {
 	wantText(t, f.summary(ErrRegression), "1 configuration regressed since the baseline: 2pl")
 	f.engine = fast
 	text := f.summary(nil)
-	wantText(t, text, "FIXED 2pl: no longer fails (throughput")
+	wantText(t, text, "FIXED 2pl under uniform keys: no longer fails (throughput")
 	if strings.Contains(text, "better results") || strings.Contains(f.summary(nil), "FIXED") {
 		t.Errorf("want only this night to report the repair, and no loss:\n%s", text)
 	}

@@ -84,7 +84,7 @@ func TestTrendOpensWithItsVerdictAndShowsAnEditOnce(t *testing.T) {
 	}
 	top, rest, _ := strings.Cut(f.file(trendFile), "<nav")
 	wantText(t, top, "2027-01-07 02:00 UTC; the same for 3 nights, since 2027-01-05 02:00", "Edit: ops 10 → 3", ">−50.0%<",
-		"<h1>Regression or failure: 1 configuration regressed since the baseline: 2pl; the spec has replaced 1 run of the baseline.</h1>")
+		"<h1>Regression or failure: 1 configuration regressed since the baseline: 2pl under uniform keys; the spec has replaced 1 run of the baseline.</h1>")
 	wantEqual(t, "rows and edits", []int{strings.Count(rest, "<tr><td"), strings.Count(rest, "Edit: ")}, []int{3, 1})
 	f.accept("shorter")
 	wantText(t, f.file(trendFile), "<h1>Accepted as the baseline: shorter", "new baseline: shorter")

@@ -33,7 +33,7 @@ func formerBaseline(t *testing.T, edit func(*reports.Result)) *fixture {
 func TestBaselineWithFormerDefaults(t *testing.T) {
 	f := formerBaseline(t, func(*reports.Result) {})
 	f.spec = "version: " + sim.Version + "\n" + twoProtocols
-	f.expect(ErrRegression, "the model has changed", "settings that differ: initial-leaders preset → elected · log-writes async → blocking · local-latency 10µs → 0s · cpu-op", "logic client → node")
+	f.expect(ErrRegression, "the model has changed", "settings that differ: initial-leaders preset → elected · local-latency 10µs → 0s · cpu-op", "logic client → node")
 	wantText(t, f.file(historyFile), `"protocol":"calvin"`)
 	if strings.Contains(f.file(historyFile), `"protocol":"calvin (`) {
 		t.Error("the series of calvin has changed its name")
