@@ -19,8 +19,10 @@ type assignments map[string]assignment
 type assignment struct {
 	values []string
 	source source
-	all    bool     // the protocols were given as "all"
-	among  []string // the protocols of all rows: under the key rows, and under protocol if that has only one of them
+	all    bool // the protocols were given as "all"
+	// optional says that a program has proposed the protocols, so that the incompatible ones are skipped.
+	optional bool
+	among    []string // the protocols of all rows: under the key rows, and under protocol if that has only one of them
 	// added is the set of the values, once assign has appended to them. Copies of the assignment share it, so it is valid
 	// only while it has as many elements as values.
 	added map[string]bool

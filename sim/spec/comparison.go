@@ -3,6 +3,7 @@ package spec
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
@@ -97,5 +98,17 @@ func (a assignments) insistsOn(protocol, setting string) bool {
 	if !given {
 		named = a[rowsName]
 	}
-	return slices.Contains(a.compared(), protocol) && !named.all && named.source >= a[setting].source && semver.Compare(a.version(), "0.11.0") > 0
+	return slices.Contains(a.compared(), protocol) && !named.all && !named.optional && named.source >= a[setting].source &&
+		semver.Compare(a.version(), "0.11.0") > 0
+}
+
+// SetCandidates sets the protocols. As under "all", Expand skips those that the other settings exclude, with a note.
+func (s *Spec) SetCandidates(protocols []string) error {
+	if err := s.Set("protocol", strings.Join(protocols, ",")); err != nil {
+		return err
+	}
+	candidates := s.given["protocol"]
+	candidates.optional = true
+	s.given["protocol"] = candidates
+	return nil
 }

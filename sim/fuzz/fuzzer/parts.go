@@ -43,7 +43,7 @@ func (s Space) Compatible() (_ Space, notes []string, err error) {
 // combinations returns a run for each protocol and each combination of Parts that it accepts.
 func (s Space) combinations(protocols []string) (runs []spec.Run, notes []string, err error) {
 	sweep := spec.New()
-	err = errors.Join(sweep.Set("protocol", strings.Join(protocols, ",")), sweep.Set("distribution", "uniform"))
+	err = errors.Join(sweep.SetCandidates(protocols), sweep.Set("distribution", "uniform"))
 	for _, name := range slices.Sorted(maps.Keys(s.Parts)) {
 		err = errors.Join(err, sweep.Set(name, s.Parts[name]))
 	}
