@@ -213,10 +213,10 @@ func (r *Run) checkFaultsMeasured() error {
 		switch {
 		case r.HasPhases() && f.At >= r.Duration:
 			return conflictf([]string{phasesName, "fault", "crash"}, "they end after %s, before the fault %s: want a longer last phase, or an earlier fault", units.Duration(r.Duration), f)
-		case r.Duration > 0 && f.At >= r.Duration:
-			return conflictf([]string{"duration", "fault", "crash"}, "%s ends the run before the fault %s: want %s, or no duration", units.Duration(r.Duration), f, units.Duration(recovered))
 		case f.At >= r.MaxVirtualTime:
 			return conflictf([]string{"max-virtual-time", "fault", "crash"}, "%s ends the run before the fault %s: want a longer limit, or an earlier fault", units.Duration(r.MaxVirtualTime), f)
+		case r.Duration > 0 && f.At >= r.Duration:
+			return conflictf([]string{"duration", "fault", "crash"}, "%s ends the run before the fault %s: want %s, or no duration", units.Duration(r.Duration), f, units.Duration(recovered))
 		case f.At < r.Warmup && !isCondition:
 			return conflictf([]string{"warmup", "fault", "crash"}, "%s includes the fault %s, which would not be measured: want at most %s, or leave it out", units.Duration(r.Warmup), f, units.Duration(f.At))
 		}
