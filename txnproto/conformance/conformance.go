@@ -40,8 +40,8 @@ import (
 	"testing"
 
 	"interleave/txnproto"
-	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/conformance/draws"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/conformance/suite"
 )
 

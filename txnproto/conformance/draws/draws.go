@@ -21,6 +21,8 @@ func Used(p *txnproto.Protocol) txnproto.Draws {
 			return 0
 		}
 		runs[a] = e.Decisions()
+		// The order in which waiting transactions get the same answers decides no conflict.
+		slices.SortStableFunc(runs[a], func(x, y mockhost.Decision) int { return x.Txn - y.Txn })
 	}
 	switch {
 	case decideDifferently(runs[olderAttempt], runs[olderRequest]):
