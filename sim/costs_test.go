@@ -33,11 +33,11 @@ func TestDisksLimitEveryProtocol(t *testing.T) {
 
 func TestForcedPageWritesAreRefusedWhereNoCommitWaits(t *testing.T) {
 	s := spec.New()
-	if err := s.Load("s.yaml", []byte("protocol: [2pl, foundationdb]\ndistribution: uniform\npage-io: 1ms\npage-writes: commit")); err != nil {
+	if err := s.Load("s.yaml", []byte("protocol: [2pl, foundationdb]\ndistribution: uniform\npage-io: 1ms\npage-writes: [later, commit]")); err != nil {
 		t.Fatal(err)
 	}
 	runs, err := s.Expand()
-	if notes := strings.Join(s.Notes(), "\n"); err != nil || len(runs) != 1 || !strings.Contains(notes, "skipping page-writes commit with protocol foundationdb: it applies writes") {
+	if notes := strings.Join(s.Notes(), "\n"); err != nil || len(runs) != 3 || !strings.Contains(notes, "skipping page-writes commit with protocol foundationdb: it applies writes") {
 		t.Errorf("%d runs, %v, notes %q", len(runs), err, notes)
 	}
 }

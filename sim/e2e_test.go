@@ -23,7 +23,21 @@ import (
 // specOf expands "name=value" settings into runs.
 func specOf(t testing.TB, settings ...string) []spec.Run {
 	t.Helper()
+	return expandWith(t, spec.New(), settings)
+}
+
+// specOfAccepting is like specOf, but returns the runs of those of the protocols that accept the settings.
+func specOfAccepting(t testing.TB, protocols []string, settings ...string) []spec.Run {
+	t.Helper()
 	s := spec.New()
+	if err := s.SetCandidates(protocols); err != nil {
+		t.Fatal(err)
+	}
+	return expandWith(t, s, settings)
+}
+
+func expandWith(t testing.TB, s *spec.Spec, settings []string) []spec.Run {
+	t.Helper()
 	for _, kv := range settings {
 		name, value, _ := strings.Cut(kv, "=")
 		if err := s.Set(name, value); err != nil {

@@ -72,7 +72,7 @@ func tinyRuns(t *testing.T, protocols []string, settings string) []spec.Run {
 			}
 		}
 	}
-	return specOf(t, strings.Fields(base+settings+" protocol="+strings.Join(protocols, ","))...)
+	return specOfAccepting(t, protocols, strings.Fields(base+settings)...)
 }
 
 // checkClaims makes one change under each protocol. If a run's note says that the setting has no effect, or the spec says

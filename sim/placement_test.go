@@ -70,7 +70,7 @@ func TestStandbysAreNearest(t *testing.T) {
 func TestNotesShowWhereTheOrderOfZonesMatters(t *testing.T) {
 	const all = "machines=5 shards=5 "
 	for settings, want := range map[string][]string{
-		"":                                         {"nodes: dallas, washington, london (nodes)"},
+		"machines=3":                               {"nodes: dallas, washington, london (nodes)"},
 		"machines=5 shards=2":                      {"leaders: dallas, london (leaders)"},
 		all + "protocol=percolator":                {"oracle: dallas (leaders)"},
 		all + "protocol=foundationdb":              {"services: dallas (leaders)"},

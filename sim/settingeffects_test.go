@@ -76,13 +76,14 @@ var (
 const (
 	// idle has the settings of a run with one client, and so without conflicts. The random think time keeps the
 	// client from synchronizing with epochs and batches.
-	idle      = "distribution=uniform replication=quorum clients=1 ops=4 think=exp:20ms requests=20 warmup=0s extend=none "
-	busy      = "clients=8 think=0s requests=60 "
-	conflicts = busy + "keys=6 ops=2 read=0.4 rmw=0.6 "
-	regions   = "network=five-regions machines=5 "
-	failing   = "distribution=uniform replication=raft clients=3 ops=2 think=exp:10ms warmup=0s duration=900ms election-timeout=50ms rpc-timeout=20ms "
-	faultTime = "@200ms+400ms"
-	crashing  = "fault=crash:leader0" + faultTime + " "
+	idle       = "distribution=uniform replication=quorum clients=1 ops=4 think=exp:20ms requests=20 warmup=0s extend=none "
+	busy       = "clients=8 think=0s requests=60 "
+	conflicts  = busy + "keys=6 ops=2 read=0.4 rmw=0.6 "
+	regions    = "network=five-regions machines=5 "
+	failing    = "distribution=uniform replication=raft clients=3 ops=2 think=exp:10ms warmup=0s duration=900ms election-timeout=50ms rpc-timeout=20ms "
+	faultTime  = "@200ms+400ms"
+	lastMoment = "@899ms+1ms" // of a failing run; a fault at that time leaves its measurement alone
+	crashing   = "fault=crash:leader0" + faultTime + " "
 )
 
 // probes returns the hand-written probes, each with its expected effect, followed by the probes that derivedProbes
@@ -192,7 +193,7 @@ func probes() []probe {
 		{"followers", "nearest", "next", regions + "leaders=washington client-zones=washington update=1", slower},
 		{"client-zones", "tokyo", "dallas", regions + "leaders=dallas", faster},
 
-		{"crash", "n1@10s+1s", "n1" + faultTime, failing, changes},
+		{"crash", "n1" + lastMoment, "n1" + faultTime, failing, changes},
 		{"election-timeout", "50ms", "150ms", failing + crashing, rises("unavailability", unavailable)},
 		{"lease", "10ms", "45ms", failing + "fault=partition:leader0/nodes" + faultTime, falls("the time without a leader", leaderless)},
 		{"rpc-timeout", "20ms", "300ms", failing + crashing, slower},
@@ -201,7 +202,7 @@ func probes() []probe {
 	}
 	for _, k := range fault.Kinds() {
 		what, _, _ := strings.Cut(k.Example, "@")
-		p := probe{"fault", "pause:n1@1h+1s", what + faultTime, failing, slower}
+		p := probe{"fault", "pause:n1" + lastMoment, what + faultTime, failing, slower}
 		switch k.Name {
 		case "client-death":
 			p.effect = falls("the number of commits", completions)
@@ -257,12 +258,15 @@ func derivedProbes(listed []probe) (derived []probe) {
 
 // expand returns the runs of the given protocols with the probe's setting at the given value, and the notes from
 // expanding the spec.
-func (p probe) expand(protocols, value string) ([]spec.Run, []string, error) {
-	settings := p.context + " protocol=" + protocols
+func (p probe) expand(protocols []string, value string) ([]spec.Run, []string, error) {
+	settings := p.context
 	if !strings.Contains(settings, "duration=") {
 		settings = idle + settings
 	}
 	s := spec.New()
+	if err := s.SetCandidates(protocols); err != nil {
+		return nil, nil, err
+	}
 	for _, kv := range append(strings.Fields(settings), p.setting+"="+value) {
 		name, value, _ := strings.Cut(kv, "=")
 		if err := s.Set(name, value); err != nil {
@@ -308,7 +312,7 @@ type comparison struct {
 }
 
 func (p probe) compare(t *testing.T, protocols []string, value string) comparison {
-	runs, notes, err := p.expand(strings.Join(protocols, ","), value)
+	runs, notes, err := p.expand(protocols, value)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -339,7 +343,7 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 		if !new.names(protocol) && fixed == "" {
 			t.Errorf("%s: does not use it, but a comparison says nothing: %q", protocol, new.notes)
 		}
-		_, notes, err := p.expand(protocol, p.to)
+		_, notes, err := p.expand([]string{protocol}, p.to)
 		if err != nil {
 			return "refused"
 		}

@@ -84,18 +84,22 @@ func TestBenchBaseDeliversOnce(t *testing.T) {
 }
 
 // followAdvice converts a Deneva configuration header with the given macros, and finds the note that contains topic.
-// It converts the header again with the flags that the note advises. The note must then disappear.
+// Unless the conversion has applied the macro, it converts the header again with the flags that the note advises. The
+// note must then disappear.
 func followAdvice(t *testing.T, macros, topic string) spec.Run {
 	t.Helper()
 	text := testbedFile(t, "deneva-fork.h") + "#define " + strings.ReplaceAll(macros, ", ", "\n#define ") + "\n"
 	isTopic := func(note string) bool { return strings.Contains(note, topic) }
-	_, notes := convertTestbed(t, text, "")
+	run, notes := convertTestbed(t, text, "")
 	at := slices.IndexFunc(notes, isTopic)
 	if at < 0 {
 		t.Fatalf("%s: no note has %q: %q", macros, topic, notes)
 	}
+	if strings.Contains(notes[at], "as in the testbed's code") {
+		return run
+	}
 	_, flags, _ := strings.Cut(notes[at], "for that effect, add ")
-	run, notes := convertTestbed(t, text, flags)
+	run, notes = convertTestbed(t, text, flags)
 	if slices.ContainsFunc(notes, isTopic) {
 		t.Errorf("%s: the note remains with %s", macros, flags)
 	}

@@ -73,7 +73,7 @@ func TestDefaultBackoffMaxAdmitsAnyBackoff(t *testing.T) {
 	for _, c := range []struct{ file, flag, value, want string }{
 		{"", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-1s 200ms-2s"},
 		{"version: 0.11.0", "backoff", "10ms,100ms,200ms", "10ms-100ms 100ms-100ms 200ms-200ms"},
-		{"", "network", "three-zones,five-regions", "1ms-100ms 1ms-2s"},
+		{"", "network", "three-zones,five-regions", "1ms-100ms 1ms-3s"},
 		{"version: 0.11.0", "network", "five-regions", "1ms-100ms"},
 		{"backoff: 2s", "retry", "fixed", "2s-100ms"},
 		{"retry: adaptive", "backoff", "2s", "2s-20s"},

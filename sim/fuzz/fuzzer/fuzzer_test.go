@@ -21,7 +21,7 @@ import (
 // verdicts is an engine that simulates nothing.
 func verdicts(of func(r *spec.Run) reports.Verdict) pool.Engine {
 	return func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-		return &reports.Result{Verdict: of(&r), Why: "it broke at " + r.Duration.String()}, nil
+		return &reports.Result{Command: r.Command(), Verdict: of(&r), Why: "it broke at " + r.Duration.String()}, nil
 	}
 }
 

@@ -13,7 +13,7 @@ func TestFreeTimestampsFail(t *testing.T) {
 	if err := explorerOf(p, quickEffort).declaresTimestamps(); err != nil {
 		t.Error(err)
 	}
-	p.Draws = 0
+	p.Draws, p.Avoids = 0, map[txnproto.Cost]string{txnproto.CostCheckCPU: "counts no checks"}
 	if err := explorerOf(p, quickEffort).costs(); err == nil || !strings.Contains(err.Error(), "when a request begins") {
 		t.Errorf("got %v, want the missing declaration", err)
 	}

@@ -62,6 +62,8 @@ func cautious(t *locktable.Table, _ *txnproto.Txn, _ *txnproto.Op, blockers []*t
 func variants() []*txnproto.Protocol {
 	unsorted := woundWait
 	unsorted.OldestFirst = false
+	overtakers := protocolOf("wound-overtakers", unsorted, plain)
+	overtakers.Draws = txnproto.DrawsFirst
 	late := locktable.Rules{LateWrites: true}
 	return []*txnproto.Protocol{
 		strictWoundWait, lateWoundWait,
@@ -69,7 +71,7 @@ func variants() []*txnproto.Protocol {
 		protocolOf("early-release", locktable.Rules{}, func(t *locktable.Table) txnproto.Controller { return earlyRelease{t} }),
 		protocolOf("late-detected", late, withModes(locktable.S, locktable.S)),
 		conformance.With(protocolOf("late-probed", late, withModes(locktable.S, locktable.U)), "detect", "probe"),
-		conformance.With(protocolOf("wound-overtakers", unsorted, plain), "queue", "most-blocking"),
+		conformance.With(overtakers, "queue", "most-blocking"),
 	}
 }
 

@@ -151,12 +151,13 @@ func TestDepartures(t *testing.T) {
 		"release": "before its resolution", "pushed": "pushed commit", "restart": "restarts", "failover": "leader change", "pipelining": "pipelining=false",
 	}
 	for settings, want := range map[string][]string{
-		short + "keys=10000000":                                    nil,
-		short + "keys=10000000 param=pipelining=false":             {"pipelining"},
-		short + immediate + "keys=10000000 param=pipelining=false": nil,
-		short + "shards=1 keys=4 ops=2 update=1":                   nil,
-		short + immediate + "keys=8 ops=2 update=1":                {"release"},
-		short + "shards=1 keys=30 ops=3 read=0.6 update=0.4":       {"pushed", "restart"},
+		short + "keys=10000000":                                             nil,
+		short + "keys=10000000 param=pipelining=false":                      nil, // it selects one-phase=false
+		short + "keys=10000000 param=pipelining=false param=one-phase=true": {"pipelining"},
+		short + immediate + "keys=10000000 param=pipelining=false":          nil,
+		short + "shards=1 keys=4 ops=2 update=1":                            nil,
+		short + immediate + "keys=8 ops=2 update=1":                         {"release"},
+		short + "shards=1 keys=30 ops=3 read=0.6 update=0.4":                {"pushed", "restart"},
 		"keys=10000000 clients=4 replication=raft election-timeout=50ms rpc-timeout=20ms duration=300ms fault=crash:leader0@20ms+200ms": {"failover"},
 	} {
 		notes := strings.Join(run(t, settings).Notes, "\n")
