@@ -14,6 +14,7 @@ import (
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/caveat"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/render/caveattext"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -102,8 +103,9 @@ func (o *outputs) contradictions() (all []string) {
 			}
 		}
 	}
+	answers := gate.Withheld(gate.Claim{Side: caveat.Side{Runs: o.file.Runs}}).Stands()
 	for name, flag := range map[string]bool{"unsteady": r.Unsteady() != "", "unstable": r.Unstable(), "overloaded": r.Overloaded()} {
-		if strings.Contains(o.csv, ",all,"+name+",1,") != flag || o.meets(name+" < 1") == flag || flag && healthy {
+		if strings.Contains(o.csv, ",all,"+name+",1,") != flag || o.meets(name+" < 1") != (answers && !flag) || flag && healthy {
 			all = append(all, "JSON, CSV and --require differ in "+name)
 		}
 	}
@@ -160,9 +162,9 @@ func (o *outputs) contradictionsWith(other *outputs) (all []string) {
 			if row[2] == "regression" {
 				better, worse = worse, better
 			}
-			gate := strings.Fields(row[1])[0] + map[bool]string{true: " < 1000h", false: " < 1%"}[strings.HasSuffix(row[1], "latency")]
-			if row[2] != "not comparable" && !better.meets(gate) && worse.meets(gate) {
-				all = append(all, fmt.Sprintf("%s is a %s, although the better side does not meet %s", row[1], row[2], gate))
+			bound := strings.Fields(row[1])[0] + map[bool]string{true: " < 1000h", false: " < 1%"}[strings.HasSuffix(row[1], "latency")]
+			if row[2] != "not comparable" && !better.meets(bound) && worse.meets(bound) {
+				all = append(all, fmt.Sprintf("%s is a %s, although the better side does not meet %s", row[1], row[2], bound))
 			}
 		}
 	}
@@ -252,10 +254,11 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 	sql := "run --protocol postgres --replication none --clients 16 --duration 3s --schema " +
 		saved(t, "schema.sql", "create table seat (id int primary key, sold int); insert into seat values (1, 0);") + " --sql "
 	const impatient = "begin;\nset local lock_timeout = '10ms';\nupdate seat set sold = sold + 1 where id = 1;\n\\sleep 20 ms\ncommit;\n"
+	declines := sql + saved(t, "declines.sql", "begin;\nselect sold from seat;\n\\sleep 20 ms\nrollback;\n")
 	const cutOff = "run --protocol 2pl --distribution uniform --fault partition:clients/nodes@1s --duration 4s "
 	for _, c := range []struct{ line, words, met, missed string }{
 		{sql + saved(t, "impatient.sql", impatient), "errors ended 96% of the requests", "failed > 95%", "p99 < 50ms"},
-		{sql + saved(t, "declines.sql", "begin;\nselect sold from seat;\n\\sleep 20 ms\nrollback;\n"), "no commits", "failed = 0", "rolled_back = 0"},
+		{declines, "no commits", "", "rolled_back = 0"},
 		{skewed + "--protocol occ --max-attempts 3", "gave up", "p50 < 1s", "p99 < 1s"},
 		{skewed + "--protocol 2pl-woundwait --classes hi:1:ops=10;lo:1:ops=10 --priority hi=1 --clients 300", "class lo, 73% late", "hi.starved < 0.1%", "starved_worst < 0.1%"},
 		{skewed + "--protocol 2pl-nowait --theta 0.99 --fresh-keys", "retries escape the contended keys", "failed = 0", "abort_ratio < 50%"},
@@ -270,10 +273,11 @@ func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
 				t.Errorf("%s: no %q in the %s: %.1500s", c.line, c.words, name, text)
 			}
 		}
-		if !o.meets(c.met) || o.meets(c.missed) {
+		if c.met != "" && !o.meets(c.met) || o.meets(c.missed) {
 			t.Errorf("%s: want %s to be met, and %s to be missed", c.line, c.met, c.missed)
 		}
 	}
+	wantOutput(t, declines+" --require failed=0", exitInconclusive, "postgres: 0%, but that is not valid: no commits")
 	wantOutput(t, "run --max-attempts 3 --require missed<1%", exitBadInput, "the metric failed")
 }
 

@@ -63,7 +63,7 @@ func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
 	if err := os.Remove(filepath.Join(dir, "whole", added[0])); err != nil {
 		t.Fatal(err)
 	}
-	if out := run("report DIR/whole", 0); !strings.Contains(out, "Incomplete: 1 of") {
+	if out := run("report DIR/whole", exitInconclusive); !strings.Contains(out, "Incomplete: 1 of") {
 		t.Errorf("the report without a run: %s", out)
 	}
 	if out := run("verify DIR/whole", 1); !strings.Contains(out, "DIFFERENT") {

@@ -23,6 +23,11 @@ const skewByScans = `{"history":1,"level":"serializable","base_keys":4,"spec":%q
 {"records":4}
 `
 
+// oneCommit is the shortest rest of a history after its header.
+const oneCommit = `
+{"commit":1}
+{"records":1}`
+
 func TestCheckInput(t *testing.T) {
 	with := func(spec string) string { return fmt.Sprintf(skewByScans, spec) }
 	plain := with(`{"shards":2}`)
@@ -44,8 +49,9 @@ func TestCheckInput(t *testing.T) {
 		"unknown protocol":  {with(`{"protocol":"mine","param":{"mine.x":"1"},"shards":2}`), exitFailed, "write skew"},
 		"unknown setting":   {with(`{"shards":2,"stripe":8}`), exitBadInput, "scans cannot be checked"},
 		"duplicate setting": {with(`{"shards":2,"shards":3}`), exitBadInput, "scans cannot be checked"},
-		"no scans":          {`{"history":1,"spec":"\"a\u001b\": 8"}` + "\n" + `{"records":0}`, exitOK, "ignored"},
-		"control codes":     {`{"history":1,"protocol":"a\nb\u001b"}` + "\n" + `{"records":0}`, exitOK, `a\nb\x1b, seed 0`},
+		"no scans":          {`{"history":1,"spec":"\"a\u001b\": 8"}` + oneCommit, exitOK, "ignored"},
+		"control codes":     {`{"history":1,"protocol":"a\nb\u001b"}` + oneCommit, exitOK, `a\nb\x1b, seed 0`},
+		"no commits":        {`{"history":1}` + "\n" + `{"records":0}`, exitBadInput, "no transaction commits"},
 		"huge number":       {`{"history":1,"base_keys":18446744073709551616}`, exitBadInput, "number above 18446744073709551615"},
 		"huge name":         {`{"history":1,"` + strings.Repeat("x", 1e5) + `":1}`, exitBadInput, "unknown field"},
 	} {

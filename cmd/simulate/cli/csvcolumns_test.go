@@ -9,10 +9,10 @@ import (
 func TestPositionsOfCSVColumns(t *testing.T) {
 	const fixed = "seed,verdict,kind,class,metric,value,half_width"
 	for flags, want := range map[string]string{ // order: each is checked alone
-		"--protocol 2pl,calvin,spanner --distribution zipfian --theta 0.5,0.9":    "protocol,theta," + fixed + ",logic,leader-sync,log-writes",
-		"--protocol 2pl,spanner --distribution uniform --replicas 1,3":            "protocol,replicas," + fixed + ",leader-sync,log-writes",
-		"--protocol 2pl,calvin --distribution uniform --logic client,node":        "protocol,logic," + fixed + ",log-writes",
-		"--protocol 2pl,slog,etcd --distribution uniform --cpu-check 1us,2us":     "protocol,cpu-check," + fixed + ",logic,leader-sync,full-replication,log-writes",
+		"--protocol 2pl,calvin,spanner --distribution zipfian --theta 0.5,0.9":    "protocol,theta," + fixed + ",logic",
+		"--protocol 2pl,spanner --distribution uniform --replicas 1,3":            "protocol,replicas," + fixed,
+		"--protocol 2pl,calvin --distribution uniform --logic client,node":        "protocol,logic," + fixed,
+		"--protocol 2pl,slog,etcd --distribution uniform --cpu-check 1us,2us":     "protocol,cpu-check," + fixed + ",logic,full-replication",
 		"--protocol spanner --distribution uniform --leader-sync serial,parallel": "protocol,leader-sync," + fixed,
 		"--protocol 2pl --distribution uniform --pipeline=true,false":             "protocol,pipeline," + fixed,
 		"--protocol 2pl --distribution uniform --param victim=oldest,youngest":    "protocol,2pl.victim," + fixed,

@@ -104,7 +104,8 @@ func wantWholeFile(t *testing.T, path string) {
 func wantWholeDirectory(t *testing.T, dir string, kind *fileKind) {
 	t.Helper()
 	out, errs, code := command(nil, "", "report", dir, "--format", "json")
-	if code != exitOK && code != exitFailed || out == "" { // A stored run may have failed a check.
+	incomplete := code == exitInconclusive && strings.Contains(out, `"kind": "incomplete"`)
+	if code != exitOK && code != exitFailed && !incomplete || out == "" { // A stored run may have failed a check.
 		t.Errorf("report %s: exit %d: %s", dir, code, errs)
 		return
 	}
@@ -255,8 +256,9 @@ func TestStoredMeasurementProcedures(t *testing.T) {
 		}
 		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "all stored files match their checksums")
 
-		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), stdoutOf(t, "report", unfinished, "--format", "json"), "")
-		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitFailed, "missing:", "--seed 2", "in 1 of 2 runs")
+		reported, _, _ := command(nil, "", "report", unfinished, "--format", "json")
+		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), reported, "")
+		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitInconclusive, "missing:", "--seed 2", "in 1 of 2 runs")
 		wantOutput(t, "verify "+unfinished, exitBadInput, "is unfinished")
 	})
 }

@@ -11,8 +11,8 @@ const uniformKeys = "run --replication quorum --distribution uniform "
 func TestBiasedValuesPassNoGate(t *testing.T) {
 	const lifo = uniformKeys + "--protocol 2pl --ops 4 --clients 100 --mpl 8 --admission-order lifo"
 	const shortLIFO = uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --admission-order lifo --duration 400ms"
-	const aboveCapacity = uniformKeys + "--protocol 2pl --rate 2400 --duration 2s"
-	const phases = uniformKeys + "--protocol 2pl --ops 4 --phases "
+	const aboveCapacity = uniformKeys + "--protocol 2pl --clients 24 --rate 2400 --duration 2s"
+	const phases = uniformKeys + "--protocol 2pl --ops 4 --clients 24 --phases "
 	const phasedLIFO = uniformKeys + "--protocol 2pl --ops 4 --clients 12 --mpl 4 --admission-order lifo --phases "
 	const crash = "run --protocol 2pl --distribution uniform --ops 3 --clients 4 --crash n1@500ms+60s --duration "
 	for _, c := range []struct {
@@ -145,8 +145,8 @@ func TestEveryProtocolHasARow(t *testing.T) {
 }
 
 func TestUnequalSettingsStandAboveTheTable(t *testing.T) {
-	out := stdoutOf(t, strings.Fields(skewed+"--protocol 2pl,calvin,aria --logic node --clients 200 --theta 0.3")...)
-	if above, _, _ := strings.Cut(out, "95% CI"); !strings.Contains(oneLine(above), "unlike 2pl, calvin keeps working while its log is written to disk") {
+	out := stdoutOf(t, strings.Fields(skewed+"--protocol 2pl,calvin --theta 0.9")...)
+	if above, _, _ := strings.Cut(out, "95% CI"); !strings.Contains(oneLine(above), "unlike 2pl, calvin runs transactions on the nodes") {
 		t.Error(out)
 	}
 }

@@ -107,6 +107,6 @@ func TestUnfinishedMeasurementNamesItsMissingRun(t *testing.T) {
 		write(t, former+"/"+name, strings.Replace(fileText(t, dir+"/"+name), `"unmeasured"`, `"ignored"`, 1))
 	}
 	for _, path := range []string{dir, dir + "/results.json", former, former + "/results.json"} {
-		wantOutput(t, "report "+path+" --require throughput>1", exitFailed, "missing: --protocol occ", "MISSED throughput > 1 in 1 of 2 runs")
+		wantOutput(t, "report "+path+" --require throughput>1", exitInconclusive, "missing: --protocol occ", "INCONCLUSIVE throughput > 1 in 1 of 2 runs")
 	}
 }

@@ -92,7 +92,7 @@ func TestKilledTwiceAndResumed(t *testing.T) {
 			t.Fatalf("%d files, want %d", n, want+1)
 		}
 	}
-	if out, errs, code := command(panics, "", "report", "kept"); code != 0 || errs != "simulate: note: 2 runs missing; repeat the simulate run command to resume\n" ||
+	if out, errs, code := command(panics, "", "report", "kept"); code != exitInconclusive || errs != "simulate: note: 2 runs missing; repeat the simulate run command to resume\n" ||
 		!strings.Contains(out, "mean of 4 seeds\nIncomplete: 2 of 6 runs missing") || strings.Contains(out, "all runs kept") {
 		t.Errorf("exit %d: %s%s", code, errs, out)
 	}

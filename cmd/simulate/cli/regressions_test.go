@@ -119,8 +119,8 @@ func TestLostUpdatesAreCountedAsCycles(t *testing.T) {
 
 func TestCompareStatesTheClientLimitFirst(t *testing.T) {
 	c := newComparisonCase(t)
-	for name, rate := range map[string]string{"old": "200", "new": "201"} {
-		c.write(name, c.run("run --replication quorum --distribution uniform --protocol 2pl --clients 2 --requests 500 --format json --rate "+rate, exitOK, ""))
+	for name, rate := range map[string]string{"old": "2000", "new": "2001"} {
+		c.write(name, c.run("run --replication quorum --distribution uniform --protocol 2pl --add-clients=false --requests 2000 --format json --rate "+rate, exitOK, ""))
 	}
 	for format, before := range map[string]string{"text": "^", "markdown": "^", "junit": "<system-out>"} {
 		if out := c.run("compare old new --format "+format, exitOK, ""); !strings.Contains("^"+out, before+"Client limit:") {

@@ -16,7 +16,7 @@ func TestWideCSVAppendsSweptSettings(t *testing.T) {
 		"2pl --write-path immediate,buffered":                         {"write-path", "immediate", "buffered"},
 		"calvin --logic client,node":                                  {"logic", "client", "node"},
 		"2pl --shards 1,2":                                            nil,
-		"2pl,calvin":                                                  {"logic", "log-writes", "client", "blocking", "node", "async"},
+		"2pl,calvin":                                                  {"logic", "client", "node"},
 		"2pl,occ":                                                     nil,
 	} {
 		rows, err := csv.NewReader(strings.NewReader(stdoutOf(t, words(t, briefRun+"--format csv-wide --protocol "+flags)...))).ReadAll()

@@ -29,7 +29,7 @@ const (
 	lightLoad = " --distribution uniform --ops 4 --replication none --requests 300 --warmup 30ms --clients 8 "
 	rivals    = " --protocol 2pl,2pl-ordered" + lightLoad
 	leadWords = `\d% +best|has the (highest|lowest)`
-	gainWords = `"improved"|[Tt]uning (raises|lowers)`
+	gainWords = `"improved"|[Tt]uning (improves|lowers)`
 )
 
 var positiveAnswers = []positiveAnswer{
