@@ -102,6 +102,31 @@ func (a assignments) insistsOn(protocol, setting string) bool {
 		semver.Compare(a.version(), "0.11.0") > 0
 }
 
+// ProtocolsOfCopy returns the value of protocol for a file or a link that repeats the spec. A copy would be refused if it
+// named a protocol that the spec skips, so it leaves those out, or says "all" as the spec does.
+func (s *Spec) ProtocolsOfCopy() []string {
+	runs, _ := s.Expand() // an invalid spec has none
+	return s.given.protocolsOfCopy(runs)
+}
+
+func (a assignments) protocolsOfCopy(runs []Run) []string {
+	listed := a["protocol"].values
+	if listed == nil {
+		listed = strings.Split(a.get("protocol"), ",")
+	}
+	kept := slices.DeleteFunc(slices.Clone(listed), func(p string) bool {
+		return !anyRun(runs, func(r *Run) bool { return r.Protocol == p })
+	})
+	switch {
+	case len(kept) == 0, len(kept) == len(listed), a.has(rowsName), semver.Compare(a.version(), "0.11.0") <= 0:
+		return listed
+	case a["protocol"].all:
+		return []string{"all"}
+	default:
+		return kept
+	}
+}
+
 // SetCandidates sets the protocols. As under "all", Expand skips those that the other settings exclude, with a note.
 func (s *Spec) SetCandidates(protocols []string) error {
 	if err := s.Set("protocol", strings.Join(protocols, ",")); err != nil {

@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -61,6 +62,26 @@ func TestNamedProtocolIsNeverSkipped(t *testing.T) {
 		}
 	}
 	mustExpand(t, "protocol=all", "write-path=buffered")
+}
+
+func TestCopyNamesNoSkippedProtocol(t *testing.T) {
+	for file, want := range map[string]string{
+		"protocol: all": "all", "protocol: [2pl, si]": "si", "protocol: [mv2pl, si]": "mv2pl,si", "ops: 2": "si",
+		"protocol: [2pl, si]\nversion: 0.11.0": "2pl,si",
+	} {
+		s, printed := New(), New()
+		if err := errors.Join(s.Load("s.yaml", []byte(file)), s.Set("read-path", "follower")); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(s.ProtocolsOfCopy(), ","); got != want {
+			t.Errorf("%q: a copy has the protocols %s, want %s", file, got, want)
+		}
+		runs, _ := s.Expand()
+		err := printed.Load("printed.yaml", []byte(s.YAML()))
+		if same, refusal := printed.Expand(); err != nil || refusal != nil || len(same) != len(runs) {
+			t.Errorf("%q: the printed spec has %d of %d runs: %v, %v", file, len(same), len(runs), err, refusal)
+		}
+	}
 }
 
 func TestAlternativesWeakenNoGuarantee(t *testing.T) {

@@ -89,6 +89,9 @@ func (p printer) field(f *Field) string {
 		}
 		return strings.Join(lines, "\n") + "\n"
 	}
+	if f.Name == "protocol" && p.given.has(f.Name) {
+		values = p.given.protocolsOfCopy(p.runs)
+	}
 	if f.Name == togetherName {
 		values = names.AllShown(values)
 	}

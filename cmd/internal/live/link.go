@@ -138,8 +138,8 @@ func linkWithout(s *spec.Spec, omit func(setting string) bool) Link {
 	var l Link
 	for _, f := range spec.Fields() {
 		texts := s.Texts(f.Name)
-		if f.Name == "protocol" && texts == nil {
-			texts = []string{s.Get(f.Name)}
+		if f.Name == "protocol" {
+			texts = []string{strings.Join(s.ProtocolsOfCopy(), ",")}
 		}
 		if f.Outside || omit(f.Name) && f.Name != "protocol" {
 			continue
