@@ -82,7 +82,7 @@ const (
 	oneShard    = "replication=none shards=1 distribution=uniform ops=2 "
 	skewedKeys  = "replication=quorum distribution=zipfian "
 	busyCluster = "replication=quorum distribution=uniform ops=4 requests=300 warmup=200ms "
-	worldwide   = "replication=quorum network=five-regions nodes=5 shards=5 distribution=zipfian "
+	worldwide   = "replication=quorum network=five-regions nodes=5 shards=5 distribution=zipfian backoff-max=100ms "
 	slowOps     = oneShard + "clients=2 workload-param=op-think=50ms "
 	twoSites    = oneShard + "network=rtt:near=1/150;far=150/1 leaders=near ops=1 requests=1000 "
 	aFault      = "replication=raft shards=1 distribution=uniform ops=1 clients=2 think=20ms fault=pause:n3@100ms+50ms "
@@ -171,9 +171,9 @@ var allAdvice = []advice{{
 	kind: note.ShortBackoff, helped: raisesThroughput,
 	quick: "replication=none network=five-regions nodes=5 distribution=uniform protocol=to keys=100 ops=5 rmw=0.5 clients=50 backoff-max=100ms warmup=10s duration=60s",
 	more: []string{
-		worldwide + "protocol=to ops=4 theta=0.9 clients=50 backoff-max=100ms warmup=30s duration=300s",
-		worldwide + "protocol=mvto keys=100 theta=0.1 ops=5 rmw=0.5 clients=30 backoff-max=100ms warmup=30s duration=300s",
-		worldwide + "protocol=2pl-nowait keys=300 theta=0.1 clients=40 backoff-max=100ms warmup=60s duration=600s",
+		worldwide + "protocol=to ops=4 theta=0.9 clients=50 warmup=30s duration=300s",
+		worldwide + "protocol=mvto keys=100 theta=0.1 ops=5 rmw=0.5 clients=30 warmup=30s duration=300s",
+		worldwide + "protocol=2pl-nowait keys=300 theta=0.1 clients=40 warmup=60s duration=600s",
 		skewedKeys + "protocol=2pl-nowait network=5ms retry=fixed workload=bank keys=10 theta=0.1 warmup=2s duration=8s",
 		skewedKeys + "protocol=to network=three-zones workload=bank keys=20 backoff=0s warmup=1s duration=5s",
 	},

@@ -52,7 +52,9 @@ func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
 					continue
 				}
 				runs, notes, err := p.expand(context + " " + p.assign(p.Name, p.Default+","+p.to))
-				if len(runs) != 2 || !p.isNamedIn(notes) {
+				// Only a former default is noted alone, although a sweep of it selects the value that it requires.
+				selects := len(runs) == 2 && p.Requires.Param != "" && runs[0].Param[p.owner+"."+p.Requires.Param] == p.Requires.Value
+				if len(runs) != 2 || !p.isNamedIn(notes) && !selects {
 					t.Errorf("a sweep with %q has %d runs and the notes %q (%v): want 2 runs and a note", context, len(runs), notes, err)
 				}
 			}

@@ -10,10 +10,10 @@ import (
 	"interleave/sim"
 )
 
-// A run with an arrival rate just above capacity must be reported as unstable. The capacity on uniform keys is about
-// 3,620 requests a second. With max-open, excess arrivals are rejected, so even a much higher rate must be stable.
+// A run with an arrival rate just above capacity must be reported as unstable. The capacity of 24 clients on uniform
+// keys is about 3,620 requests a second. With max-open, excess arrivals are rejected, so even a much higher rate must be stable.
 func TestLoadJustAboveCapacity(t *testing.T) {
-	if r := skewed(t, "protocol=2pl theta=0 rate=3750"); !r.Unstable() || r.Confidence.P99NS.Known() {
+	if r := skewed(t, "protocol=2pl theta=0 clients=24 rate=3750"); !r.Unstable() || r.Confidence.P99NS.Known() {
 		t.Errorf("unstable %v, p99 %+v", r.Unstable(), r.Confidence.P99NS)
 	}
 	if r := skewed(t, "protocol=2pl theta=0 rate=8000 max-open=100 requests=2000"); r.Unstable() || !strings.Contains(strings.Join(r.Notes, ";"), "% of the arrivals were rejected") {
