@@ -51,7 +51,8 @@ func equalizing(leader Side, all []Side) (advice note.Changes) {
 			continue
 		}
 		model := candidates[at]
-		if slices.ContainsFunc(all, func(s Side) bool { return s.fixes(setting) && s.valueOf(setting) != model.valueOf(setting) }) {
+		leaderRefuses := leader.fixes(setting) && leader.valueOf(setting) != model.valueOf(setting)
+		if leaderRefuses || slices.ContainsFunc(all, func(s Side) bool { return s.fixes(setting) && s.lacks(setting, model, all) }) {
 			continue
 		}
 		unequal := slices.ContainsFunc(all, func(s Side) bool { return (s.chose(setting) || model.chose(setting)) && s.lacks(setting, model, all) })
