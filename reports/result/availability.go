@@ -71,6 +71,12 @@ type Outage struct {
 	ToNS   int64 `json:"to_ns"`   // when it ended
 }
 
+// endsInOutage reports whether clients still waited for an unavailable shard when the run ended.
+func (r *Result) endsInOutage() bool {
+	a := r.Availability
+	return a != nil && len(a.Outages) > 0 && a.Outages[len(a.Outages)-1].ToNS >= r.WarmupNS+r.WindowNS
+}
+
 // LastingLoss is a loss of throughput that outlasted the faults, and whose cause is known.
 type LastingLoss struct {
 	Before float64 `json:"throughput_before"` // the throughput before the first fault

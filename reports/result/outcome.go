@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -119,6 +120,9 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	if tail, isLatency := m.Tail(); isLatency && k != nil {
 		if r.failedOf(k) > tail {
 			return outcome.FailedRequests
+		}
+		if r.endsInOutage() && k.Unfinished > 0 { // These requests are young, but may have to wait for long.
+			return cmp.Or((r.Outcome() & k.hiddenBy(m, tail)).Cause(), outcome.NoRecovery)
 		}
 		if k.Name == metric.All || k.hasLateUnfinished() || r.endsUnfinished(k) { // A class with priority can keep up while another does not.
 			if symptom := r.Outcome() & k.hiddenBy(m, tail); symptom != 0 {

@@ -101,3 +101,16 @@ func TestTrendsNeedHalfOfTheSeeds(t *testing.T) {
 		t.Error("want one seed of two to count, but not one of three")
 	}
 }
+
+func TestARunThatEndsInAnOutageMeetsNoBoundOnLatency(t *testing.T) {
+	bound := metric.Comparison{Metric: metric.Latency("max"), Op: "<", Bound: float64(100 * ms)}
+	for end, want := range map[int64]Verdict{9_999 * ms: Met, 10_000 * ms: Inconclusive} { // order: the cases are independent
+		r := run("", 1000, 0, func(r *result.Result) {
+			r.Unfinished, r.Classes[0].Unfinished = 1, 1
+			r.Availability = &result.Availability{Outages: []result.Outage{{FromNS: 9_990 * ms, ToNS: end}}}
+		})
+		if got, _ := Judge(bound, r); got != want {
+			t.Errorf("outage until %d: verdict %d, want %d", end, got, want)
+		}
+	}
+}
