@@ -78,16 +78,9 @@ func (c *compatibility) checkWritePath() error {
 	if !r.BuffersWrites() {
 		return nil
 	}
-	other, reason := "protocol", ""
+	other, reason := "protocol", execmode.WhyUnbuffered(p)
 	switch {
-	case execmode.Of(p).NeedsAccessSet():
-		reason = "locks its write set before execution"
-	case execmode.ReleasesEarly(p):
-		reason = "exposes uncommitted writes"
-	case p.LocksDatabase:
-		reason = "takes the database's write lock at the first write"
-	case p.Writes == txnproto.WritesImmediate:
-		reason = "must see each write when it is issued"
+	case reason != "":
 	case r.Workload == pgbench.Name:
 		other, reason = "workload", "needs the locks and constraint checks of each statement at once"
 	default:

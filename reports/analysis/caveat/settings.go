@@ -1,10 +1,12 @@
 package caveat
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/note"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 	"interleave/txnproto"
@@ -13,7 +15,7 @@ import (
 
 // sharable lists the settings that a protocol may choose itself. Its rivals get its log by default, so log-writes and
 // leader-sync differ only if a spec asks for that, or has an earlier version.
-var sharable = []string{"logic", "commit", "log-writes", "leader-sync"}
+var sharable = []string{"logic", "commit", "log-writes", "leader-sync", "write-path", "pipeline", "shards"}
 
 // OfLead returns a caveat if the leader chose a setting itself that a side behind it lacks. The lead may then be that of
 // the setting, and not of the protocol. The advice makes all sides equal where their designs allow it, including those
@@ -21,8 +23,7 @@ var sharable = []string{"logic", "commit", "log-writes", "leader-sync"}
 func OfLead(leader Side, behind, all []Side) List {
 	for _, rival := range behind {
 		advantages := slices.DeleteFunc(slices.Clone(sharable), func(setting string) bool {
-			isInteractive := setting == "logic" && !leader.Runs[0].Settings().StoredProcedures // which is no advantage
-			return isInteractive || !leader.chose(setting) || !rival.lacks(setting, leader, all)
+			return !leader.chose(setting) || !leader.gainsBy(setting, rival) || !rival.lacks(setting, leader, all)
 		})
 		advice := equalizing(leader, all)
 		if leader.chose(fullReplication) && leader.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil && !leader.sameProtocol(rival) {
@@ -33,6 +34,19 @@ func OfLead(leader Side, behind, all []Side) List {
 		}
 	}
 	return nil
+}
+
+// gainsBy reports whether the value that s has of a setting can explain a lead over the rival. If both designs fix the way to
+// send writes, it is a part of what is being compared.
+func (s Side) gainsBy(setting string, rival Side) bool {
+	switch setting {
+	case "logic":
+		return s.Runs[0].Settings().StoredProcedures
+	case "write-path":
+		return s.valueOf(setting) == "buffered" && !rival.fixes(setting)
+	default:
+		return true
+	}
 }
 
 const fullReplication = "full-replication"
@@ -87,7 +101,11 @@ func (s Side) dictates(setting string, leader Side, all []Side) bool {
 
 func (s Side) chose(setting string) bool { return runset.OwnSettings(s.Runs[0])[setting] != "" }
 
-func (s Side) fixes(setting string) bool { return s.Runs[0].FixedSettings[setting] != "" }
+// fixes reports whether the design of the protocol allows only one value of a setting.
+func (s Side) fixes(setting string) bool {
+	p, known := txnproto.ProtocolNamed(s.Runs[0].Protocol())
+	return s.Runs[0].FixedSettings[setting] != "" || setting == "write-path" && known && execmode.WhyUnbuffered(p) != ""
+}
 
 func (s Side) sameProtocol(o Side) bool {
 	return s.Runs[0].Settings().ProtocolLabel == o.Runs[0].Settings().ProtocolLabel
@@ -113,11 +131,15 @@ func (s Side) valueOf(setting string) string {
 	switch e := runset.Execution(r); {
 	case setting == "leader-sync" && known && p.Avoids[txnproto.CostReplication] != "": // its commits do not wait for that log
 		return ""
+	case (setting == "write-path" || setting == "pipeline") && r.Settings().StoredProcedures: // it sends no single operations
+		return ""
 	case slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
 		return ""
 	case setting == "commit":
 		return e.Commit
+	case setting == "write-path": // a spec omits its default
+		return cmp.Or(r.FixedSettings[setting], r.Setting(setting), settingtable.Default(setting))
 	default:
-		return r.Setting(setting)
+		return cmp.Or(r.FixedSettings[setting], r.Setting(setting))
 	}
 }

@@ -29,12 +29,21 @@ func TestLeadsThatRestOnSettings(t *testing.T) {
 	want(t, "unequal-settings 0 --logic node --commit coordinator-log --log-writes blocking", lead(aria, calvin, locking))
 	want(t, "unequal-settings 0 --logic client --commit two-phase --log-writes async", lead(calvin, locking))
 	want(t, "unequal-settings 0 --log-writes async", lead(system, locking))
-	want(t, "", lead(locking, aria, calvin))                                              // it leads despite their settings
-	want(t, "", lead(system, calvin))                                                     // being interactive is no advantage
-	want(t, "unequal-settings 0 --logic client --log-writes blocking", lead(aria, system))   // the system's design fixes its logic
-	want(t, "", lead(aria, locking, protocol("2pl", "coordinator-log", "logic", "node"))) // an equal row is shown
+	want(t, "", lead(locking, aria, calvin))                                               // it leads despite their settings
+	want(t, "", lead(system, calvin))                                                      // being interactive is no advantage
+	want(t, "unequal-settings 0 --logic client --log-writes blocking", lead(aria, system)) // the system's design fixes its logic
+	want(t, "", lead(aria, locking, protocol("2pl", "coordinator-log", "logic", "node")))  // an equal row is shown
 	want(t, "unequal-settings 0 --log-writes async", lead(calvin, protocol("2pl", "two-phase", "logic", "node")))
 	want(t, "", lead(calvin, protocol("2pl", "two-phase", "logic", "node", "log-writes", "async")))
+
+	buffering := protocol("system", "")
+	buffering.Runs[0].FixedSettings = map[string]string{"write-path": "buffered"}
+	immediate := protocol("other", "")
+	immediate.Runs[0].FixedSettings = map[string]string{"write-path": "immediate"}
+	want(t, "unequal-settings 0 --write-path buffered", lead(buffering, locking))
+	want(t, "unequal-settings 0", lead(buffering, immediate, locking)) // no value suits all three
+	want(t, "", lead(buffering, immediate))
+	want(t, "", lead(immediate, locking))
 }
 
 func TestLeadsThatRestOnLatches(t *testing.T) {

@@ -65,6 +65,9 @@ var advantages = map[string]string{
 	"commit":      "uses another commit protocol",
 	"log-writes":  "keeps working while its log is written to disk",
 	"leader-sync": "replicates its log while writing it to disk",
+	"write-path":  "sends its writes with the commit request",
+	"pipeline":    "sends operations without waiting for earlier ones",
+	"shards":      "has a single shard",
 
 	"full-replication": "commits without waiting for another region",
 }

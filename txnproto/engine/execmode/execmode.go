@@ -73,3 +73,19 @@ func Latches(p *txnproto.Protocol) txnproto.Latches {
 	}
 	return txnproto.Latches{Access: true, Install: true, Release: p.Family == txnproto.FamilyLocking}
 }
+
+// WhyUnbuffered returns the reason why each write must reach the protocol at once, or "" if writes may be buffered.
+func WhyUnbuffered(p *txnproto.Protocol) string {
+	switch {
+	case Of(p).NeedsAccessSet():
+		return "locks its write set before execution"
+	case ReleasesEarly(p):
+		return "exposes uncommitted writes"
+	case p.LocksDatabase:
+		return "takes the database's write lock at the first write"
+	case p.Writes == txnproto.WritesImmediate:
+		return "must see each write when it is issued"
+	default:
+		return ""
+	}
+}
