@@ -137,3 +137,20 @@ func TestEveryIgnorableSettingIsChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestWaitClausesOfSQLAreNotIgnoredSilently(t *testing.T) {
+	withFiles(t, map[string]string{
+		"schema.sql":  "create table t (id int primary key, n int);\ninsert into t values (1, 0);",
+		"plain.sql":   "select n from t where id = 1 for update;",
+		"nowait.sql":  "select n from t where id = 1 for update nowait;",
+		"skip.sql":    "select n from t limit 1 for update skip locked;",
+		"timeout.sql": "set lock_timeout = '1s';\nupdate t set n = n + 1 where id = 1;",
+	})
+	for _, script := range []string{"plain.sql", "nowait.sql", "skip.sql", "timeout.sql"} {
+		for _, run := range specOf(t, "protocol=2pl,to", "sql="+script, "schema=schema.sql", "clients=1", "warmup=0s", "requests=5") {
+			if want := run.Protocol == "to" && script != "plain.sql"; hasNote(runOne(t, run), note.WaitClauseIgnored) != want {
+				t.Errorf("%s under %s: want a note: %t", script, run.Protocol, want)
+			}
+		}
+	}
+}

@@ -47,7 +47,7 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 	return diagnosis.Settings{
 		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !s.Chooses(name) }),
-		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication, WaitClause: s.WaitClause(),
+		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication,
 		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
 		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
 		Rate: s.Rate, Loss: s.Loss,
@@ -177,7 +177,7 @@ func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Ma
 		LatchWaits: w.latchWaitsBefore+nodes.LatchStats(c).Waits > 0, GarbageCollection: nodes.CollectedGarbage(c),
 		ClockCatchUp:  r.stamping.Clocks != nil && r.stamping.Clocks.Moves() > 0,
 		RetryDiscount: nodes.GaveRetryDiscount(c), Pipelining: r.clients.Pipelined(), Loopback: r.net.UsedLoopback(),
-		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(),
+		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(), WaitClause: r.clients.WaitClause(),
 		AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
 		Policies: r.policies.Stats, AttemptTimeout: r.progress.timeouts > 0,
 		StaticHotSet: r.timetable.given.KeepsHotSet(r.driver.elapsed(), r.clients.Requests()/uint64(r.generators())),

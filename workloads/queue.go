@@ -20,7 +20,7 @@ const WaitParam = "wait"
 func waitParam(def string) txnproto.Param {
 	return txnproto.Param{
 		Name: WaitParam, Kind: txnproto.ParamChoice, Default: def, Choices: waitNames,
-		Help: "action on a locked row: block, nowait (abort the attempt) or skip-locked (skip the row); the last two need a protocol that supports NOWAIT and SKIP LOCKED",
+		Help: "action on a locked row: block, nowait (abort the attempt) or skip-locked (skip the row); the last two need a protocol that supports NOWAIT and SKIP LOCKED, so the default is block if one of the protocols does not",
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/execmode"
+	"interleave/workloads"
 )
 
 // This file has the defaults that make the rows of a comparison alike, and that suit its network.
@@ -49,6 +50,20 @@ func (a assignments) rivalsDefault(setting string, r *Run) string {
 		}
 	}
 	return ""
+}
+
+// chooseWaitClause makes operations wait for their locks, unless all protocols can honour the workload's default clause.
+func (d defaults) chooseWaitClause(r *Run) {
+	if _, given := r.WorkloadParam[workloads.WaitParam]; given || !d.implies() || !r.limitsWaitsByDefault() {
+		return
+	}
+	protocols := d.given.compared()
+	if protocols == nil {
+		protocols = strings.Split(settingtable.Default("protocol"), ",")
+	}
+	if slices.ContainsFunc(protocols, func(name string) bool { p, known := txnproto.ProtocolNamed(name); return known && !p.WaitClauses }) {
+		r.WorkloadParam[workloads.WaitParam] = "block"
+	}
 }
 
 // nodesOfNetwork returns the default number of nodes if the network has more zones than the usual nodes occupy, and

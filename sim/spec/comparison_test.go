@@ -97,3 +97,20 @@ func TestAlternativesWeakenNoGuarantee(t *testing.T) {
 		t.Errorf("the named setting has only %v", named)
 	}
 }
+
+func TestDefaultWaitClauseSuitsEveryProtocol(t *testing.T) {
+	for settings, want := range map[string]string{ // order: the cases are independent
+		"protocol=2pl,postgres": "", "protocol=2pl,occ": "block", "protocol=occ": "block", "protocol=all": "block",
+		"protocol=2pl,occ version=0.11.0": "", "protocol=2pl,occ workload-param=wait=nowait": "nowait",
+	} {
+		runs, err := regionalSpec(t, "workload=queue "+settings).Expand()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range runs {
+			if got := r.WorkloadParam["wait"]; got != want {
+				t.Errorf("%s: %s has wait=%s, want %q", settings, r.Protocol, got, want)
+			}
+		}
+	}
+}

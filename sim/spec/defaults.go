@@ -125,6 +125,7 @@ func (d defaults) complete(r *Run) error {
 		return err
 	}
 	d.implyParams(r)
+	d.chooseWaitClause(r)
 	d.upgrade.applyParams(r)
 	d.keepSmallBankMix(r)
 	if r.Duration > 0 {

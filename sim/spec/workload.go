@@ -36,22 +36,9 @@ func (r *Run) newWorkload() (txnproto.Workload, error) {
 	return w, err
 }
 
-// WaitClause returns the workload parameter wait, or "" if operations block or the workload has no
-// such parameter.
-func (r *Run) WaitClause() string {
-	for _, d := range workloadParams(r.Workload) {
-		if d.Name != workloads.WaitParam {
-			continue
-		}
-		w, given := r.WorkloadParam[d.Name]
-		if !given {
-			w = d.Default
-		}
-		if w != d.Choices[0] {
-			return w
-		}
-	}
-	return ""
+// limitsWaitsByDefault reports whether the workload has the parameter wait, and its default is not to block.
+func (r *Run) limitsWaitsByDefault() bool {
+	return slices.ContainsFunc(workloadParams(r.Workload), func(d param.Param) bool { return d.Name == workloads.WaitParam && d.Default != d.Choices[0] })
 }
 
 // defaultShare is the fraction of reads, and that of read-modify-writes, if a YCSB run gives no fractions. The workload

@@ -26,7 +26,7 @@ type metricFlags struct {
 
 func (f *metricFlags) define(c *cobra.Command) {
 	c.Flags().Var(&f.rank, "metric", "rank and tabulate protocols by this metric instead of throughput, such as p99, abort_ratio or CLASS.starved")
-	c.Flags().Var(&f.require, "require", `exit with 1 unless every run meets a threshold such as "p99 < 50ms", or with 3 if a run is too short to tell; repeatable`)
+	c.Flags().Var(&f.require, "require", `exit with 1 unless every run meets a threshold such as "p99 < 50ms", or with 3 if the runs cannot tell; repeatable`)
 	markMetricFlags(c, "metric", "require")
 }
 

@@ -79,8 +79,8 @@ var (
 	FixedSetting = define("fixed-setting", ProtocolRemark, func(a fields) message.Message {
 		return message.Sprintf("%s always runs with %v", a.Protocol, a.settingValue())
 	})
-	WaitClauseIgnored = define("wait-clause-ignored", Remark, func(a fields) message.Message {
-		return message.Sprintf("wait clauses have no effect: %s treats wait=%s as wait=block", a.Protocol, a.Value)
+	WaitClauseIgnored = define("wait-clause-ignored", ProtocolRemark, func(a fields) message.Message {
+		return message.Sprintf("%s cannot honour %s, and so runs another workload; remove that clause", a.Protocol, a.Value)
 	})
 	KeyHints = define("key-hints", Remark, func(a fields) message.Message {
 		return message.Sprintf("the policy %s knows keys in advance, and its decisions take no time", a.Subject)

@@ -18,7 +18,7 @@ func (s Severity) String() string { return [...]string{"detail", "info", "warnin
 // a ranking.
 func SeverityOf(n Note) Severity {
 	switch {
-	case n.Kind == NothingCommitted, n.Kind == Undercharged, n.Kind == HotSetStatic:
+	case n.Kind == NothingCommitted, n.Kind == Undercharged, n.Kind == HotSetStatic, n.Kind == WaitClauseIgnored, n.Kind == PrioritiesIgnored:
 		return SeverityCritical
 	case n.Kind == DesignDeparture, n.Kind == LibraryRuns:
 		return SeverityInfo

@@ -81,7 +81,7 @@ func TestOrderOfNotes(t *testing.T) {
 	r.inZones(3, 3)
 	r.Placement.HasOracle = true
 	r.Settings.Loss = 0.01
-	r.Settings.WaitClause = "nowait"
+	r.Used.WaitClause = "NOWAIT"
 	r.Settings.Changed = []string{"latch"}
 	r.Load.Link = 1
 	r.Faults.FalseTimeouts = 1

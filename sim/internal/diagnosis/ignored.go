@@ -144,7 +144,7 @@ func (r *run) noteUnused() {
 	if n := r.result.FixedSettings["shards"]; n != "" {
 		r.note(note.FixedSetting, note.Args{Protocol: p.Name, Setting: "shards", Value: n})
 	}
-	if w := r.Settings.WaitClause; w != "" && !p.WaitClauses {
+	if w := r.Used.WaitClause; w != "" && !p.WaitClauses {
 		r.note(note.WaitClauseIgnored, note.Args{Protocol: p.Name, Value: w})
 	}
 	r.notePriorities()

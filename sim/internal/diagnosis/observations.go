@@ -39,7 +39,7 @@ type Observations struct {
 type Settings struct {
 	Changed []string // those of [WatchedSettings] that do not have their default
 
-	Protocol, Logic, Replication, WaitClause      string
+	Protocol, Logic, Replication                  string
 	Shards, Replicas, CopiesOfShard, Machines     int
 	Clients, PerClient, MPL, MaxOpen, MaxAttempts int
 	CPUs, LogSyncs                                int
@@ -119,8 +119,9 @@ type Thread struct {
 // Used says which mechanisms the run exercised.
 type Used struct {
 	Policies       policies.Stats
-	AttemptTimeout bool // an attempt reached it
-	StaticHotSet   bool // the hot set was to move, but the run ended first
+	AttemptTimeout bool   // an attempt reached it
+	StaticHotSet   bool   // the hot set was to move, but the run ended first
+	WaitClause     string // how an operation limited its wait for a lock, if any did
 
 	Checks, BatchedChecks, ListSteps, Scans, FollowerApply, LatchWaits, GarbageCollection bool
 	ClockCatchUp, RetryDiscount, Pipelining, Loopback, Priorities, Reconnaissance         bool

@@ -115,8 +115,12 @@ func (a *attempt) advance(last *txnproto.Result) {
 	a.blame = blameKey
 	switch a.nextStep(last) {
 	case txnproto.StepOp:
+		s.c.noteWaitClause(&a.act.Op)
 		a.run(&a.act.Op, a)
 	case txnproto.StepOps:
+		for i := range a.act.Ops {
+			s.c.noteWaitClause(&a.act.Ops[i])
+		}
 		s.execution.runBatch(a.act.Ops, a)
 	case txnproto.StepThink:
 		s.state = stateThink
@@ -143,6 +147,20 @@ func (a *attempt) advance(last *txnproto.Result) {
 		panic("client: unknown step")
 	}
 }
+
+func (c *Clients) noteWaitClause(op *txnproto.Op) {
+	switch {
+	case op.Wait == txnproto.WaitSkip:
+		c.waitClause = "SKIP LOCKED"
+	case op.Wait == txnproto.WaitNot:
+		c.waitClause = "NOWAIT"
+	case op.Timeout > 0:
+		c.waitClause = "a lock timeout"
+	}
+}
+
+// WaitClause names the clause with which an operation has last limited its wait for a lock, or returns "" if none has.
+func (c *Clients) WaitClause() string { return c.waitClause }
 
 // nextStep asks the program for its next step, and stores the step's arguments in a.act.
 func (a *attempt) nextStep(last *txnproto.Result) txnproto.Step {

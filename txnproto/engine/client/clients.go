@@ -45,6 +45,7 @@ type Clients struct {
 	open         int
 	reconnoitred bool // see Reconnoitred
 	pipelined    bool
+	waitClause   string        // see WaitClause
 	latencySum   time.Duration // the total latency of the committed requests
 	latencyN     int64
 	slowest      time.Duration // the highest latency of a request that has ended
