@@ -15,12 +15,14 @@ func (x explorer) costs() error {
 	return cmp.Or(x.countsChecks(), x.declaresTimestamps())
 }
 
-// declaresTimestamps leaves the built-in protocols to their sources. Aria numbers the transactions of a batch without an oracle.
+// declaresTimestamps leaves the built-in protocols to their sources, and allows their variants the same timestamps. Aria numbers
+// the transactions of a batch without an oracle.
 func (x explorer) declaresTimestamps() error {
-	if isBuiltin(x.p) {
-		return nil
+	missing := draws.Undeclared(x.p)
+	if original, known := txnproto.ProtocolNamed(x.p.Name); known && isBuiltin(original) {
+		missing &^= draws.Undeclared(original)
 	}
-	if missing := draws.Undeclared(x.p); missing != 0 {
+	if missing != 0 {
 		return fmt.Errorf("%s decides conflicts by timestamps that it gets for free: declare %s", x.p.Name,
 			mockhost.Term(x.p, "in Protocol.Draws that it draws one "+missing.String(), "timestamps"))
 	}

@@ -47,6 +47,7 @@ func (c *rowLocks) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 }
 
 func (c *rowLocks) lock(tx *txnproto.Txn, op *txnproto.Op, k txnproto.Key) txnproto.Answer {
+	c.host.Stats().Checks++
 	exclusive := op.Kind.Writes() || op.Kind == txnproto.ReadForUpdate
 	for _, l := range c.locks {
 		if l.key == k && l.holder != tx && (l.exclusive || exclusive) {
