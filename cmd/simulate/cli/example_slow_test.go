@@ -81,7 +81,7 @@ func (m externalModule) useCommands(t *testing.T) {
 	m.sh(t, "./research measure --commit presumed-nothing", exitBadInput, "commit: presumed-nothing cannot be measured")
 	m.sh(t, "./research verify out", 0, "9 runs reproduced")
 	m.sh(t, "./research compare out out", 0, "identical to the baseline")
-	m.sh(t, "./research nightly --spec out/spec.yaml --speed out/spec.yaml", 0, "No regressions")
+	m.sh(t, "./research nightly --spec out/spec.yaml --speed out/spec.yaml", 0, "Baseline recorded")
 	m.sh(t, "./research tune --vary wait --budget 40"+booking+shortRuns, 0, "predicate: 2 configurations")
 	m.sh(t, "./research run --print-link"+booking+shortRuns, 0, "note: the static web UI has only built-in")
 	m.sh(t, "./research list workload booking", 0, "package: example.org/research/booking")

@@ -21,16 +21,16 @@ func TestAnswersPreventWrongConclusions(t *testing.T) {
 			`no winner in throughput.*occ abandoned 4\d% of its requests`, `% best`,
 		},
 		{
-			uniform + "--protocol 2pl --rate 1000 --requests 1000 --until 'p99 > 20ms'",
+			uniform + "--protocol 2pl --clients 24 --rate 1000 --requests 1000 --until 'p99 > 20ms'",
 			`passed Client limit: .* the 24 clients .*use --clients 240\. Highest load`, `bottleneck`,
 		},
 		{
-			zipfian + "--protocol occ --rate 750 --requests 15000",
+			zipfian + "--protocol occ --clients 24 --rate 750 --requests 15000",
 			`24 clients · .*passed Client limit: under occ, arrivals wait for a free client`, `use --clients`,
 		},
 		{zipfian + "--protocol 2pl,occ --rate 1200 --requests 2000 --warmup 200ms", `unstable`, `Client limit|--clients`},
 		{zipfian + "--protocol occ --rate 500 --clients 200 --requests 1000", `200 clients · `, `Client limit`},
-		{"run --replication quorum --workload queue --protocol 2pl,to", `to .* 0\.1\d×`, `no winner`},
+		{"run --replication quorum --workload queue --protocol 2pl,to", `to .* unranked .*wait clauses have no effect`, `no winner`},
 		{
 			"run --protocol 2pl --distribution uniform --clients 2 --fault crash:leader0@200ms --duration 2s --metric p99",
 			`unavailable time is .*coordinated omission`, `Client limit`,
