@@ -88,11 +88,20 @@ func readTree(t *testing.T, root string) {
 	}
 }
 
+// withholdsAnswer reports whether a command has read results that are incomplete, or that end before their recovery.
+func withholdsAnswer(code int, output string) bool {
+	return code == exitInconclusive && (strings.Contains(output, "Incomplete: ") || strings.Contains(output, "(incomplete)") || strings.Contains(output, "No recovery: "))
+}
+
 // readExport passes the output of a command to its readers.
 func readExport(t *testing.T, args ...string) {
 	t.Run(strings.Join(args, " "), func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "export")
-		write(t, path, stdoutOf(t, args...))
+		out, errs, code := command(nil, "", args...)
+		if code != exitOK && !withholdsAnswer(code, errs) {
+			t.Fatalf("exit %d: %s", code, errs)
+		}
+		write(t, path, out)
 		if readEverywhere(t, path) == 0 {
 			t.Errorf("no command reads it: %.200s", fileText(t, path))
 		}
@@ -122,7 +131,7 @@ func readEverywhere(t *testing.T, path string) int {
 		understood := slices.ContainsFunc(refusals, func(text string) bool { return strings.Contains(oneLine(out+errs), text) })
 		// Nothing can repeat the runs of a protocol in a file without its code. TestReleasedProtocolFiles supplies that.
 		understood = understood || ofProtocolFile.MatchString(t.Name()+" "+path) && needsCode.MatchString(oneLine(errs))
-		if code != exitOK && !started.Load() && !understood {
+		if code != exitOK && !withholdsAnswer(code, out+errs) && !started.Load() && !understood {
 			t.Errorf("%s: %s: exit %d: %.400s", path, line, code, oneLine(errs+out))
 		}
 	}

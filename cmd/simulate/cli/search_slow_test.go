@@ -110,7 +110,7 @@ func TestVerifyFindsChangesToASearch(t *testing.T) {
 	// Another search can use the same directory.
 	first := fileText(t, "kept/tuning.json")
 	m.want(t, line+" --seed 2 --out kept --part 1/2", exitOK)
-	m.want(t, "report kept", exitOK, "is unfinished", "not its result")
+	m.want(t, "report kept", exitInconclusive, "is unfinished", "not its result")
 	m.want(t, line+" --seed 2 --out kept", exitOK, "moved the files of an earlier search")
 	if fileText(t, "kept/previous/tuning/tuning.json") != first {
 		t.Error("the first report was not kept")
