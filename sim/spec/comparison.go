@@ -52,6 +52,14 @@ func (a assignments) rivalsDefault(setting string, r *Run) string {
 	return ""
 }
 
+// followsRival reports whether rivalsDefault explains the value of a setting in r, which is one of the runs.
+func (r *Run) followsRival(setting string, runs []Run) bool {
+	value := r.Get(setting)
+	return slices.Contains(machinery, setting) &&
+		anyRun(runs, func(o *Run) bool { return protocolDefault(o.Protocol, setting) == value }) &&
+		!anyRun(runs, func(o *Run) bool { return o.Protocol == r.Protocol && o.Get(setting) != value })
+}
+
 // chooseWaitClause makes operations wait for their locks, unless all protocols can honour the workload's default clause.
 func (d defaults) chooseWaitClause(r *Run) {
 	if _, given := r.WorkloadParam[workloads.WaitParam]; given || !d.implies() || !r.limitsWaitsByDefault() {

@@ -114,3 +114,15 @@ func TestDefaultWaitClauseSuitsEveryProtocol(t *testing.T) {
 		}
 	}
 }
+
+func TestTitlesOmitTheLogOfARival(t *testing.T) {
+	for settings, want := range map[string]string{ // order: the cases are independent
+		"protocol=2pl,spanner,foundationdb":                "2pl,spanner,foundationdb",
+		"protocol=2pl,spanner leader-sync=serial,parallel": "2pl leader-sync=serial,spanner leader-sync=serial,2pl leader-sync=parallel,spanner leader-sync=parallel",
+	} {
+		runs, err := regionalSpec(t, settings).ExpandUncontended()
+		if got := strings.Join(Titles(runs), ","); err != nil || got != want {
+			t.Errorf("%s: titles %s (%v), want %s", settings, got, err, want)
+		}
+	}
+}

@@ -73,7 +73,7 @@ func Titles(runs []Run) []string {
 		for _, s := range settings[i] {
 			// Protocol-specific defaults are implied by the protocol's name, so the title omits them, except
 			// logic=node, and asynchronous replication beside synchronous.
-			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) })
+			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) && !r.followsRival(s[0], runs) })
 			mixed := s == [2]string{fullReplicationName, copiesAsync} && anyRun(runs, func(r *Run) bool { return !r.LogsWithinZones() })
 			if mixed || len(values[s[0]]) > 1 && s[0] != "protocol" && (!own || s == [2]string{"logic", "node"}) {
 				titles[i] += " " + strings.TrimPrefix(s[0], runs[i].Protocol+".") + "=" + s[1]

@@ -37,13 +37,14 @@ func OfLead(leader Side, behind, all []Side) List {
 }
 
 // gainsBy reports whether the value that s has of a setting can explain a lead over the rival. If both designs fix the way to
-// send writes, it is a part of what is being compared.
+// send operations, it is a part of what is being compared.
 func (s Side) gainsBy(setting string, rival Side) bool {
 	switch setting {
 	case "logic":
 		return s.Runs[0].Settings().StoredProcedures
-	case "write-path":
-		return s.valueOf(setting) == "buffered" && !rival.fixes(setting)
+	case "write-path", "pipeline": // A stored procedure has no round trips for them to save.
+		saves := s.valueOf(setting) != settingtable.Default(setting)
+		return saves && !rival.fixes(setting) && !rival.Runs[0].Settings().StoredProcedures
 	default:
 		return true
 	}
@@ -130,8 +131,6 @@ func (s Side) valueOf(setting string) string {
 	p, known := txnproto.ProtocolNamed(r.Protocol())
 	switch e := runset.Execution(r); {
 	case setting == "leader-sync" && known && p.Avoids[txnproto.CostReplication] != "": // its commits do not wait for that log
-		return ""
-	case (setting == "write-path" || setting == "pipeline") && r.Settings().StoredProcedures: // it sends no single operations
 		return ""
 	case slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
 		return ""
