@@ -108,6 +108,8 @@ func (s Side) steadiness(state steady.State) List {
 	case state.Has(outcome.NoProgress):
 		c.Detail = string(state.Evidence.Verdict)
 	default:
+		// An automatic length that is too short has reached its limit, so the run is far from steady state.
+		c.Critical = c.Kind == ShortWindow && state.Evidence.Settings().ExtendsRequests
 		c.Advice = state.Remedy
 		c.Evidence, _ = note.Find(state.Evidence.NoteDetails, note.Unsteady)
 	}

@@ -52,6 +52,14 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 	}
 }
 
+// SeedSuffices reports whether a run that meets a bound needs no other seeds beside it. The length of an outage depends on
+// an election timeout, which another seed can double.
+func SeedSuffices(c metric.Comparison, r *result.Result) bool {
+	value, _ := c.Metric.Of(r)
+	hasElection := r.Availability != nil && len(r.Availability.Failovers) > 0
+	return !hasElection || !c.Metric.Faults || c.Metric.Unit != metric.Time || c.Holds(2*value)
+}
+
 // Meets reports whether a run meets all bounds.
 func Meets(all metric.Conjunction, r *result.Result) bool {
 	return !slices.ContainsFunc(all, func(c metric.Comparison) bool { v, _ := Judge(c, r); return v != Met })

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/internal/base/note"
+	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/percentile"
 	"interleave/reports/result"
@@ -111,6 +113,17 @@ func TestARunThatEndsInAnOutageMeetsNoBoundOnLatency(t *testing.T) {
 		})
 		if got, _ := Judge(bound, r); got != want {
 			t.Errorf("outage until %d: verdict %d, want %d", end, got, want)
+		}
+	}
+}
+
+func TestAnAutomaticLengthThatIsTooShortWithholdsALead(t *testing.T) {
+	short := func(r *result.Result) { r.AddNotes(note.WarmupTooShort.With(note.Args{})) }
+	rivals := []caveat.Side{{Runs: []*result.Result{run("", 1000, 0)}}}
+	for extend, want := range map[string]caveat.Kind{"both": caveat.ShortWindow, "none": ""} { // order: the cases are independent
+		leader := caveat.Side{Runs: []*result.Result{run(`,"extend":"`+extend+`"`, 1000, 0, short)}}
+		if got := Withheld(Claim{Side: leader, Behind: rivals}); got.Finding != string(want) {
+			t.Errorf("extend %s: got %q, want %q", extend, got.Finding, want)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/steady"
@@ -32,6 +33,7 @@ type Miss struct {
 // stands in for a peak that does not exist. Availability metrics apply only to runs with a fault plan, and the
 // missed share only to those with deadlines.
 func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdCheck) {
+	oneSeed := !slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Settings().Seed != runs[0].Settings().Seed })
 	for _, r := range runs {
 		if t.Metric.Faults && r.Availability == nil || t.Metric.Name == metric.Missed && !result.HasDeadlines(r) {
 			continue
@@ -47,6 +49,8 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Reason: why, excess: math.Inf(1)})
 		case verdict == gate.Missed:
 			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
+		case oneSeed && !gate.SeedSuffices(t, r):
+			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Reason: gate.Reason{Finding: string(caveat.OneSeed)}})
 		case steady.Of(r).NotSteady():
 			c.Unsteady++
 		}

@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/regress"
@@ -78,6 +79,8 @@ func missedValue(t metric.Comparison, m regress.Miss, verdict gate.Verdict) stri
 	v := m.Value
 	text := t.Metric.Format(v)
 	switch {
+	case m.Finding == string(caveat.OneSeed):
+		return text + ", but that can double by chance; use --seed 1..5"
 	case m.Finding != "" && m.Bias == 0:
 		return text + ", but that is not valid: " + caveattext.MarkOf(m.Finding)
 	case verdict == gate.Inconclusive:
