@@ -66,6 +66,8 @@ var paramCases = map[string]string{
 	"sql.start-time":       "2030-01-01",
 	"busy-sleep":           "10ms",
 	"detect":               "interval",
+	"detect-interval":      "5ms", // within one round of messages, it would equal immediate detection
+	"detect-after":         "5ms",
 	"escalate-after":       "1",
 	"savepoint-locks":      "keep workload-param=undo=1",
 	"update-lock":          "u",

@@ -318,6 +318,10 @@ func (p probe) compare(t *testing.T, protocols []string, value string) compariso
 	}
 	c := comparison{map[string]spec.Run{}, notes}
 	for _, r := range runs {
+		// The run must not take the defaults of rivals, unless only a comparison accepts its settings.
+		if alone, _, err := p.expand([]string{r.Protocol}, value); err == nil {
+			r = alone[len(alone)-1]
+		}
 		c.runs[r.Protocol] = r
 	}
 	return c
