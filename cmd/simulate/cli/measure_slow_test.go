@@ -113,7 +113,7 @@ func TestMeasureResumes(t *testing.T) {
 	cmd.Process.Signal(syscall.SIGINT)
 	wantExit(t, cmd, exitInterrupt, "interrupted after 1 of 2 runs")
 	report := "report " + dir + "/real/results.json --require throughput>0"
-	wantOutput(t, report, exitFailed, "missing: --protocol 2pl --distribution uniform --clients 4")
+	wantOutput(t, report, exitInconclusive, "missing: --protocol 2pl --distribution uniform --clients 4")
 
 	runs, _ := filepath.Glob(dir + "/real/*.run.json")
 	kept := func() string { return fileText(t, runs[0]) + fileText(t, dir+"/real/calibrated.yaml") }
