@@ -31,7 +31,7 @@ func TestAnswersPreventWrongConclusions(t *testing.T) {
 		{zipfian + "--protocol 2pl,occ --rate 1200 --requests 2000 --warmup 200ms", `unstable`, `Client limit|--clients`},
 		{zipfian + "--protocol occ --rate 500 --clients 200 --requests 1000", `200 clients · `, `Client limit`},
 		{"run --replication quorum --workload queue --protocol 2pl,to", `wait=block .* to .* 0\.\d\d×`, `no winner`},
-		{"run --replication quorum --workload queue --workload-param wait=skip-locked --protocol 2pl,to", `to .* unranked .*wait clauses have no effect`, `no winner`},
+		{"run --replication quorum --workload queue --workload-param wait=skip-locked --protocol 2pl,to", `to cannot honour SKIP LOCKED.* to .* unranked`, `no winner`},
 		{
 			"run --protocol 2pl --distribution uniform --clients 2 --fault crash:leader0@200ms --duration 2s --metric p99",
 			`unavailable time is .*coordinated omission`, `Client limit`,
