@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/sim/stepwise"
 	"interleave/sim/stepwise/textbook"
+	"interleave/txnproto"
 	"interleave/txnproto/schedule"
 )
 
@@ -29,6 +30,9 @@ type Request struct {
 	// JSON asks for everything that the JSON form has, such as the state after each step.
 	JSON     bool
 	Diagrams Diagrams
+	// Starves, if it is set, repeats a conflict under a protocol that has aborted an older transaction, because one abort
+	// does not show starvation. The caller supplies it, so that the web page need not load the conformance suite.
+	Starves func(p *txnproto.Protocol, params map[string]string) bool
 }
 
 // Diagrams has the destination of each diagram that the caller will draw. Solve only refuses those that the input

@@ -10,7 +10,6 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise/textbook"
-	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/schedule"
 	"interleave/txnproto/schedule/notation"
 )
@@ -115,9 +114,8 @@ func (a *Answer) runSchedule(in *Input) error {
 			continue
 		}
 		a.Simulated = append(a.Simulated, x.Simulated)
-		// One abort does not show starvation, so the conformance suite repeats the conflict.
-		if p, _ := spec.ProtocolNamed(name); p != nil && p.System == nil && x.Simulated.AbortsOlder() {
-			x.Simulated.Starves = suite.Starves(p, params[name])
+		if p, _ := spec.ProtocolNamed(name); r.Starves != nil && p != nil && p.System == nil && x.Simulated.AbortsOlder() {
+			x.Simulated.Starves = r.Starves(p, params[name])
 		}
 		a.Failed = a.Failed || !x.Simulated.Kept || x.Simulated.Stuck || x.Simulated.Starves
 	}

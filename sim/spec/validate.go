@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"maps"
+	"runtime"
 	"time"
 
 	"interleave/internal/base/message"
@@ -99,6 +100,9 @@ func (v *validator) checkParts() error { return checkCompatibility(v.run) }
 
 // checkDraws rejects a protocol of another module that would get its timestamps for free, while its rivals pay for them.
 func (v *validator) checkDraws() error {
+	if runtime.GOOS == "js" { // The web page has no other modules, and so need not load the mock host.
+		return nil
+	}
 	r, p := v.run, v.protocol
 	isFile := protofile.Named(r.Protocol) != nil // it has been given the timestamps that it uses
 	if _, external := registry.Extended(registry.Protocol, r.Protocol); !external || isFile || r.Timestamps == client.FromCounter || p.System != nil {

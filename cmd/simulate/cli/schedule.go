@@ -111,6 +111,7 @@ func (cmd *scheduleCommand) run(c *cobra.Command, args []string) error {
 	if suite.IsClusterSchedule(cmd.request.Text) {
 		return cmd.replayOnCluster(c)
 	}
+	cmd.request.Starves = suite.Starves
 	answer, err := course.Solve(&cmd.request)
 	fmt.Fprint(cmd.env.err, render.Notes(answer, "simulate: "))
 	if err != nil {
