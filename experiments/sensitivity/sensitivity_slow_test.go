@@ -3,11 +3,13 @@
 package sensitivity
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"interleave/internal/base/parts"
 	"interleave/reports"
 	"interleave/reports/render/senstext"
 	"interleave/sim"
@@ -67,6 +69,9 @@ func TestCommandsRepeatTheRuns(t *testing.T) {
 			for _, command := range []string{q.command(trial), extended} {
 				first := strings.Replace(strings.TrimPrefix(command, "simulate run "), "1001..1008", "1001..1003", 1)
 				runs, err := specOf(t, first).Expand()
+				if _, incompatible := errors.AsType[*parts.IncompatibleError](err); incompatible && command == extended && slices.Contains(trial.runs, nil) {
+					continue // It names a protocol that cannot take the alternative, which the trial's own command omits.
+				}
 				if err != nil {
 					t.Errorf("%s: %v", command, err)
 					continue

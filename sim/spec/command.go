@@ -35,19 +35,23 @@ func (r *Run) CommandStating(program string, settings ...string) string {
 // come from s or Vary, and differ only in their protocols and in other settings that s sweeps.
 func (s *Spec) CommandFor(runs []Run, seeds string) string {
 	var protocols []string
+	for i := range runs {
+		if !slices.Contains(protocols, runs[i].Protocol) {
+			protocols = append(protocols, runs[i].Protocol)
+		}
+	}
+	compared := assignments{"protocol": {values: protocols}}
+	defaultIn := func(f *Field, r *Run) string { return cmp.Or(compared.rivalsDefault(f.Name, r), f.defaultIn(r)) }
 	var merged commandLine
 	conditional := s.conditionalSettings()
 	for i := range runs {
-		r := &runs[i]
-		if !slices.Contains(protocols, r.Protocol) {
-			protocols = append(protocols, r.Protocol)
-		}
-		c := commandLine{run: r, defaultOf: func(f *Field, r *Run) string {
-			varies := len(s.given[f.Name].values) > 1 || slices.Contains(conditional, f.Name)
+		c := commandLine{run: &runs[i], defaultOf: func(f *Field, r *Run) string {
+			varies := len(s.given[f.Name].values) > 1 || slices.Contains(conditional, f.Name) ||
+				slices.Contains(machinery, f.Name) && anyRun(runs, func(o *Run) bool { return f.usedIn(o) && f.get(o) != defaultIn(f, o) })
 			if varies && anyRun(runs, func(o *Run) bool { return f.get(o) != f.get(r) }) {
 				return "" // the default is one value of a list
 			}
-			return f.defaultIn(r)
+			return defaultIn(f, r)
 		}}
 		c.writeSettings()
 		c.writeLength()
