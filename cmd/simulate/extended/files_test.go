@@ -227,7 +227,8 @@ func TestMissingMethodsAreRefusedOrSkipped(t *testing.T) {
 	p := withStarter(t)
 	p.run(2, words("run --protocol ./mine.py --mix e"), "has no method scan")
 	p.run(2, words("run --protocol ./mine.py --workload tpcc"), "has no method scan")
-	p.run(0, words("run --protocol ./mine.py,2pl --workload bank --workload-param audit=0.1"+brief), "skipping workload bank with protocol mine: it has no method scan")
+	p.run(2, words("run --protocol ./mine.py,2pl --workload bank --workload-param audit=0.1"+brief), "protocol mine, which has no method scan")
+	p.run(0, words("run --protocol ./mine.py,2pl --workload bank --workload-param audit=0,0.1"+brief), "skipping workload bank with protocol mine: it has no method scan")
 	p.run(2, words("run --protocol ./mine.py --fault crash:leader0@1s+1s"), "has no method recover")
 	p.run(2, words("fuzz --protocol ./mine.py --fault-kinds crash"), "has no method recover")
 	p.run(2, words("serve --protocol ./mine.py --out site"), "cannot run in a browser")
@@ -287,7 +288,7 @@ func TestDataExecutesNothing(t *testing.T) {
 
 func TestOtherCommands(t *testing.T) {
 	p := withStarter(t, "        # The lock", "        self.die = self.param('die', False)\n        # The lock", "if any(", "if self.die or any(")
-	p.run(0, words("schedule --protocol ./mine.py,2pl --param die=true b1 w2(x) w1(x)"), "mine")
+	p.run(1, words("schedule --protocol ./mine.py,2pl --param die=true b1 w2(x) w1(x)"), "mine", "starvation FAILED")
 	p.run(0, words("list protocol ./mine.py"), "die a parameter of the file; true or false (default false)")
 	p.run(0, words("explain --protocol ./mine.py"), "mine")
 	p.run(0, words("verify --protocol ./mine.py --runs 2"+brief), "identical")
