@@ -339,15 +339,15 @@ func TestTimestampSettingsAreChecked(t *testing.T) {
 // A setting that has no effect under the protocol gets a note.
 func TestSettingsWithoutEffectAreNoted(t *testing.T) {
 	for settings, want := range map[string]string{
-		"protocol=2pl timestamps=clock clock-skew=1ms":    "ignored: --timestamps has no effect (no timestamps are needed); ignored: --clock-skew has no effect (no timestamps are needed)",
-		"protocol=occ timestamps=oracle mix=c":            "ignored: --timestamps has no effect (no timestamps are needed)",
-		"protocol=2pl":                                    "",
-		"protocol=to timestamps=clock":                    "",
-		"protocol=calvin workload-param=wait=nowait":      "wait clauses have no effect: calvin treats wait=nowait as wait=block",
-		"protocol=calvin workload=queue":                  "wait clauses have no effect: calvin treats wait=skip-locked as wait=block",
-		"protocol=2pl-ordered workload-param=wait=nowait": "wait clauses have no effect: 2pl-ordered treats wait=nowait as wait=block",
-		"protocol=calvin":                                 "",
-		"protocol=2pl workload-param=wait=nowait":         "",
+		"protocol=2pl timestamps=clock clock-skew=1ms":                   "ignored: --timestamps has no effect (no timestamps are needed); ignored: --clock-skew has no effect (no timestamps are needed)",
+		"protocol=occ timestamps=oracle mix=c":                           "ignored: --timestamps has no effect (no timestamps are needed)",
+		"protocol=2pl":                                                   "",
+		"protocol=to timestamps=clock":                                   "",
+		"protocol=calvin workload-param=wait=nowait":                     "calvin cannot honour NOWAIT, and so runs another workload; remove that clause",
+		"protocol=calvin workload=queue workload-param=wait=skip-locked": "calvin cannot honour SKIP LOCKED, and so runs another workload; remove that clause",
+		"protocol=2pl-ordered workload-param=wait=nowait":                "2pl-ordered cannot honour NOWAIT, and so runs another workload; remove that clause",
+		"protocol=calvin":                                                "",
+		"protocol=2pl workload-param=wait=nowait":                        "",
 	} { // order: the cases are independent
 		all := append(strings.Fields(settings), "logic=client", "replication=none", "commit=two-phase", "requests=60", "keys=60", "clients=2")
 		if !strings.Contains(settings, "workload=") {

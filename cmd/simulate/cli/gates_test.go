@@ -45,7 +45,8 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{uniformKeys + "--protocol 2pl --ops 3 --clients 4 --rate 2100 --max-open 20 --requests 2000", "p50<16ms", exitFailed, []string{"41% of the requests failed"}},
 		// The outage lasts 1.02 s.
 		{crash + "1200ms", "longest_outage<1s", exitInconclusive, nil},
-		{crash + "3s", "longest_outage<2s", exitOK, nil},
+		{crash + "3s", "longest_outage<2s", exitInconclusive, []string{"can double by chance"}},
+		{crash + "3s", "longest_outage<2100ms", exitOK, nil},
 		{shortLIFO, "p99<20ms", exitFailed, []string{"leaves out unfinished requests"}},
 		{shortLIFO, "mean<15ms", exitFailed, nil},
 		{shortLIFO, "p99<1s", exitInconclusive, nil},
