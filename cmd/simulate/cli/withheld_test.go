@@ -114,6 +114,16 @@ func TestNoAnswerBesideAFindingThatInvalidatesIt(t *testing.T) {
 	}
 }
 
+func TestInvalidRunsRuleOutNoRegression(t *testing.T) {
+	line := strings.Fields("run" + rivals + "--format json")
+	sound, _, _ := command(shared, "", line...)
+	invalid, _, _ := command(withNote(note.FaultWithoutEffect), "", line...)
+	for stored, want := range map[string]int{sound: exitOK, invalid: exitInconclusive} { // order: independent cases
+		file := saved(t, "stored.json", stored)
+		wantOutput(t, "compare "+file+" "+file, want)
+	}
+}
+
 func TestNoWinnerWhileRunsAreMissing(t *testing.T) {
 	dir := t.TempDir()
 	part := func(i int) string {
