@@ -15,7 +15,7 @@ func TestRefusals(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                                        "system: missing: want etcd or postgres",
 		"etcd --network wan":                      "network: wan cannot be measured: want a constant one-way delay",
-		"etcd --fault kill:leader0@30s":           "fault: kill:leader0@30s would not start: want a time before the end of the run, at 30s",
+		"etcd --fault kill:leader0@30s":           "duration: 30s ends the run before the fault kill:leader0@30s: want 35s",
 		"postgres --fault kill:n1@5s":             "fault: kill:n1@5s cannot be measured on postgres",
 		"mysql":                                   `system: "mysql" is not allowed`,
 		"etcd --jobs 0":                           "jobs: 0 is not allowed: want 1 to 64",
