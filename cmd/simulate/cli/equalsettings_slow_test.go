@@ -46,8 +46,10 @@ func TestAdviceMakesSettingsEqual(t *testing.T) {
 				t.Errorf("%s: %s leaves %d of the rows %v", leader.Name, found[0].Advice, len(equal), names)
 			}
 			for _, s := range equal {
-				// The advice omits a setting that the leader would refuse. A rival that then leads gets advice of its own.
-				if left := caveat.OfLead(s, equal, equal); left != nil && (s.Name == leader.Name || leader.Runs[0].FixedSettings[left[0].Detail] == "") {
+				// The advice omits a setting that the leader would refuse, and does not shrink the cluster to a rival's single shard.
+				// A rival that then leads gets advice of its own.
+				omitted := func(setting string) bool { return leader.Runs[0].FixedSettings[setting] != "" || setting == "shards" }
+				if left := caveat.OfLead(s, equal, equal); left != nil && (s.Name == leader.Name || !omitted(left[0].Detail)) {
 					t.Errorf("%s among %v: after %s, %s still has its own %s", leader.Name, names, found[0].Advice, s.Name, left[0].Detail)
 				}
 			}
