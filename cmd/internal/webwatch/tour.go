@@ -104,8 +104,8 @@ func tour() []Question {
 	}, {
 		Setup: "Calvin is deterministic: it orders transactions before they run, and grants locks in that order. Two-phase locking acquires locks on demand. " +
 			"Both run their transactions on the nodes, as stored procedures.",
-		Ask:   "Which has the higher throughput?",
-		Link:  "protocol=2pl,calvin&theta=0.9&logic=node" + zipfian, Choices: protocolChoices("2pl", "calvin"), Answer: 1,
+		Ask:  "Which has the higher throughput?",
+		Link: "protocol=2pl,calvin&theta=0.9&logic=node" + zipfian, Choices: protocolChoices("2pl", "calvin"), Answer: 1,
 		Explanation: "With the order fixed, there are no deadlocks and no wasted work. " +
 			"In return, each transaction must predeclare its read/write set and wait to be sequenced.",
 	}}
