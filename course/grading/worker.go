@@ -87,7 +87,7 @@ func Serve(ctx context.Context, engine pool.Engine, in io.Reader, out io.Writer,
 		_, _ = io.Copy(io.Discard, in) // An error ends the input too.
 		stop()
 	}()
-	encoder := pool.NewEncoder(out)
+	encoder := json.NewEncoder(out)
 	o, err := r.grade(ctx, engine, func(m message) { _ = encoder.Encode(m) }) // The last write reports an error.
 	switch {
 	case ctx.Err() != nil:

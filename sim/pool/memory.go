@@ -1,10 +1,8 @@
 package pool
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"os/exec"
 	"slices"
 	"strings"
 
@@ -30,32 +28,9 @@ func AllocationFailed(line string) bool {
 	return slices.ContainsFunc(symptoms, func(s string) bool { return strings.Contains(line, s) })
 }
 
-// crashLog collects a worker's standard error and kills the worker once an allocation has failed:
-// printing the stacks of thousands of goroutines would take a long time.
-type crashLog struct {
-	text   *bytes.Buffer
-	worker *exec.Cmd
-}
-
-const maxCrashLog = 1 << 20 // bytes
-
-func (l crashLog) Write(p []byte) (int, error) {
-	// A protocol that is being debugged may print without end. Only the beginning and the end are of use.
-	if l.text.Len() > maxCrashLog {
-		l.text.Truncate(maxCrashLog / 2)
-		l.text.WriteByte('\n')
-	}
-	lastLine := bytes.LastIndexByte(l.text.Bytes(), '\n') + 1
-	l.text.Write(p)
-	if slices.ContainsFunc(strings.Split(string(l.text.Bytes()[lastLine:]), "\n"), AllocationFailed) {
-		_ = l.worker.Process.Kill() // it may have exited
-	}
-	return len(p), nil
-}
-
 // workerShortage returns the error of a worker that ended for lack of memory, and nil for others.
-func workerShortage(stderr string) error {
-	for line := range strings.Lines(stderr) {
+func workerShortage(lastWords string) error {
+	for line := range strings.Lines(lastWords) {
 		switch {
 		case strings.HasPrefix(line, "simulate: "+footprint.ErrorPrefix):
 			return errors.New(firstLines(line))

@@ -1,8 +1,6 @@
 package pool
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -20,13 +18,17 @@ import (
 )
 
 // A Process is a copy of this executable that runs WorkerCommand. It receives JSON on its standard input, answers with
-// lines of JSON, and must exit when its input ends. It therefore ends with its parent, even if that is killed.
+// lines of JSON on a pipe of their own (see TakeStreams), and must exit when its input ends. It therefore ends with its
+// parent, even if that is killed.
 type Process struct {
-	cmd    *exec.Cmd
-	stop   context.CancelFunc
-	stdin  io.WriteCloser
-	stdout *bufio.Reader
-	stderr bytes.Buffer
+	cmd     *exec.Cmd
+	stop    context.CancelFunc
+	stdin   io.WriteCloser
+	pipe    *os.File
+	reports *json.Decoder // of pipe
+	crash   crashLog
+	// lastWords is the error that the process has reported or, after Wait, its crash report.
+	lastWords string
 }
 
 // StartProcess starts a worker process with further environment variables and arguments. The caller must call Wait.
@@ -35,58 +37,50 @@ func StartProcess(environment []string, args ...string) (*Process, error) {
 	if err != nil {
 		return nil, err
 	}
+	pipe, theirs, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	defer theirs.Close()
 	life, stop := context.WithCancel(context.Background())
 	cmd := exec.CommandContext(life, exe)
-	p := &Process{cmd: cmd, stop: stop}
+	p := &Process{cmd: cmd, stop: stop, pipe: pipe, reports: json.NewDecoder(pipe)}
+	p.crash = crashLog{prints: os.Stderr, kill: func() { _ = cmd.Process.Kill() }} // It may have exited.
 	cmd.Args = slices.Concat([]string{"simulate", WorkerCommand}, args, protofile.InheritedArgs())
 	cmd.Env = append(os.Environ(), environment...)
-	cmd.Stderr = crashLog{&p.stderr, cmd}
-	stdin, errIn := cmd.StdinPipe()
-	stdout, errOut := cmd.StdoutPipe()
-	if err = cmp.Or(errIn, errOut); err == nil {
-		cmd.Cancel = stdin.Close
+	cmd.Stderr = &p.crash
+	connectStreams(cmd, fmt.Sprint(passPipe(cmd, theirs)))
+	if p.stdin, err = cmd.StdinPipe(); err == nil {
+		cmd.Cancel = p.stdin.Close
 		cmd.WaitDelay = Grace
 		err = cmd.Start()
 	}
 	if err != nil {
 		stop()
-		return nil, err
+		return nil, errors.Join(err, pipe.Close())
 	}
-	p.stdin, p.stdout = stdin, bufio.NewReader(stdout)
 	return p, nil
 }
 
 // Send writes a JSON value to the process. A process that does not read it gives no answer.
 func (p *Process) Send(value []byte) { _, _ = p.stdin.Write(append(value, '\n')) }
 
-// Receive returns the next line of the process's output that is a T in JSON. ok is false once the output has ended.
-// Any other line was printed by a protocol that is being debugged, and goes to standard error.
+// Receive returns the next report of the process. ok is false once the reports have ended, or if one is not a T. The
+// caller must then call Wait.
 func Receive[T any](p *Process) (value T, ok bool) {
 	for {
-		line, err := p.stdout.ReadBytes('\n')
-		var decoded T
-		if len(line) > 0 && json.Unmarshal(line, &decoded) == nil {
-			return decoded, true
-		}
-		if len(bytes.TrimSpace(line)) > 0 && bytes.HasSuffix(line, []byte("\n")) { // A killed worker leaves part of a report.
-			_, _ = os.Stderr.Write(line)
-		}
-		if err != nil {
+		var line json.RawMessage
+		if p.reports.Decode(&line) != nil { // A killed worker leaves part of a report.
 			return value, false
 		}
+		if line[0] != '"' {
+			err := json.Unmarshal(line, &value)
+			return value, err == nil
+		}
+		var text string
+		_ = json.Unmarshal(line, &text) // The decoder has checked it.
+		p.lastWords += text
 	}
-}
-
-// NewEncoder returns the encoder with which a worker process writes to out what its parent will Receive.
-func NewEncoder(out io.Writer) *json.Encoder { return json.NewEncoder(onNewLine{out}) }
-
-// onNewLine starts each write on a new line. A protocol that is being debugged may print to the same
-// stream, and the parent would wait forever for a report that follows an unfinished line.
-type onNewLine struct{ to io.Writer }
-
-func (w onNewLine) Write(p []byte) (int, error) {
-	n, err := w.to.Write(append([]byte{'\n'}, p...))
-	return max(0, n-1), err
 }
 
 // Stop ends the input of the process, and kills it unless it exits within Grace. Any goroutine may call it.
@@ -95,20 +89,29 @@ func (p *Process) Stop() { p.stop() }
 // Wait ends the input of the process, and returns how it exited.
 func (p *Process) Wait() error {
 	_ = p.stdin.Close() // it may be closed
-	_, _ = io.Copy(io.Discard, p.stdout)
+	for more := true; more; {
+		_, more = Receive[struct{}](p)
+	}
+	_ = p.pipe.Close() // It was only read.
 	defer p.stop()
-	return p.cmd.Wait()
+	exited := p.cmd.Wait()
+	if crashed := !p.cmd.ProcessState.Success() && p.lastWords == ""; crashed {
+		p.lastWords = p.crash.held.String()
+	} else {
+		_, _ = p.crash.held.WriteTo(p.crash.prints) // A lost print must not fail the run.
+	}
+	return exited
 }
 
 // Failure explains why the process exited unasked. exited is the result of Wait.
 func (p *Process) Failure(exited error) error {
-	if shortage := workerShortage(p.stderr.String()); shortage != nil {
+	if shortage := workerShortage(p.lastWords); shortage != nil {
 		return shortage
 	}
-	if stderr := p.stderr.String(); p.cmd.ProcessState.ExitCode() == exit.Failed && strings.HasPrefix(stderr, "simulate: ") {
-		return errors.New(firstLines(stderr)) // It has reported an error.
+	if p.cmd.ProcessState.ExitCode() == exit.Failed && strings.HasPrefix(p.lastWords, "simulate: ") {
+		return errors.New(firstLines(p.lastWords)) // It has reported an error.
 	}
-	return fmt.Errorf("worker process crashed: %w: %s", cmp.Or(exited, errNoResult), firstLines(p.stderr.String()))
+	return fmt.Errorf("worker process crashed: %w: %s", cmp.Or(exited, errNoResult), firstLines(p.lastWords))
 }
 
 // Executable is the file of this program. Linux knows it even when another has taken its

@@ -34,7 +34,7 @@ func Serve(ctx context.Context, e Engine, in io.Reader, out io.Writer, stop func
 		defer close(jobs)
 		badInput = readJobs(in, jobs)
 	}()
-	enc := NewEncoder(out)
+	enc := json.NewEncoder(out)
 	for j := range jobs {
 		if err := e.report(ctx, j, enc); err != nil || ctx.Err() != nil {
 			return err
@@ -66,7 +66,7 @@ func (e Engine) report(ctx context.Context, j Job, to *json.Encoder) error {
 		}
 	})
 	if e, ok := errors.AsType[*JobError](err); ok {
-		_ = to.Encode(report{Cause: e.Cause}) // The parent reads the whole error from standard error.
+		_ = to.Encode(report{Cause: e.Cause}) // The command reports the whole error.
 	}
 	if errors.Is(err, ErrHang) {
 		_ = to.Encode(report{Hung: true})

@@ -44,8 +44,8 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 	}
 	err = w.end()
 	j.removeParts() // of a worker that was killed
-	stderr, code := p.stderr.String(), p.cmd.ProcessState.ExitCode()
-	switch shortage := workerShortage(stderr); {
+	said, code := p.lastWords, p.cmd.ProcessState.ExitCode()
+	switch shortage := workerShortage(said); {
 	case result != nil:
 		return result, nil
 	case ctx.Err() != nil:
@@ -54,11 +54,11 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 		return nil, ErrHang
 	case shortage != nil:
 		return nil, withCommand(exit.Bad(shortage), j.Spec.Command())
-	case code == exit.BadInput && strings.HasPrefix(stderr, "simulate: "): // a panic also exits with 2
-		return nil, exit.Bad(errors.New(firstLines(stderr)))
-	case code == exit.Failed && strings.Contains(stderr, "simulate: "): // on Windows, a killed process also exits with 1
+	case code == exit.BadInput && strings.HasPrefix(said, "simulate: "): // a panic also exits with 2
+		return nil, exit.Bad(errors.New(firstLines(said)))
+	case code == exit.Failed && strings.HasPrefix(said, "simulate: "): // on Windows, a killed process also exits with 1
 		// An error of the run's, with its command: no break-down.
-		text := firstLines(stderr)
+		text := firstLines(said)
 		return nil, &JobError{cmp.Or(last.Cause, text), errors.New(text)}
 	}
 	return nil, withCommand(p.Failure(err), j.Spec.Command())

@@ -147,7 +147,7 @@ func (s *session) forwardMessages(ctx context.Context) {
 		if m.Kind == response {
 			s.busy.Store(false)
 		}
-		if m.Kind != "" && wsjson.Write(ctx, s.conn, m) != nil { // A protocol may print other JSON.
+		if wsjson.Write(ctx, s.conn, m) != nil {
 			s.process.Stop()
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"interleave/cmd/internal/webapi"
 	"interleave/internal/base/process"
 	"interleave/internal/base/userbug"
-	"interleave/sim/pool"
 )
 
 // Work is the body of a worker process. It confines the process, and then answers the requests in in, one at a time.
@@ -23,7 +22,7 @@ func Work(ctx context.Context, methods []webapi.Method, in io.Reader, out io.Wri
 
 // WorkUnconfined is Work for methods that must start programs. No request of theirs may name a file or a program.
 func WorkUnconfined(ctx context.Context, methods []webapi.Method, in io.Reader, out io.Writer) error {
-	encoder := pool.NewEncoder(out)
+	encoder := json.NewEncoder(out)
 	send := func(m message) { _ = encoder.Encode(m) } // If the server has gone, in ends too.
 	requests, ended := make(chan string), make(chan error, 2)
 	go func() {

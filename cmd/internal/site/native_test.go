@@ -22,6 +22,7 @@ import (
 	"interleave/internal/base/process"
 	"interleave/internal/testutil/webclient"
 	"interleave/sim"
+	"interleave/sim/pool"
 )
 
 // carelessVariable makes the workers of a test have carelessMethods instead of the real ones.
@@ -34,12 +35,13 @@ func TestMain(m *testing.M) {
 		m.Run()
 		return
 	}
+	out, _ := pool.TakeStreams()
 	sim.TuneProcess()
 	var err error
 	if os.Getenv(carelessVariable) != "" {
-		err = nativeworker.Work(context.Background(), carelessMethods(), os.Stdin, os.Stdout)
+		err = nativeworker.Work(context.Background(), carelessMethods(), os.Stdin, out)
 	} else {
-		err = Work(context.Background(), os.Stdin, os.Stdout)
+		err = Work(context.Background(), os.Stdin, out)
 	}
 	if err != nil {
 		panic(err)
@@ -259,7 +261,7 @@ func TestWorkerFailures(t *testing.T) {
 	expect(problem, "panic: a bug")
 
 	w := webclient.Connect(t, address)
-	if _, problem := w.Call("print", "{}\nan unfinished line"); problem != "" {
+	if _, problem := w.Call("print", `{"kind": "failure", "reason": "printed"}`+"\nan unfinished line"); problem != "" {
 		t.Errorf("a worker that prints fails: %s", problem)
 	}
 	_, problem = w.Call("hang", strings.Repeat("x", 32<<20))

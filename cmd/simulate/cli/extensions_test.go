@@ -1,15 +1,9 @@
 package cli
 
 import (
-	"context"
-	"fmt"
 	"runtime/debug"
 	"strings"
 	"testing"
-
-	"interleave/reports"
-	"interleave/sim"
-	"interleave/sim/spec"
 )
 
 func TestCommandsNameTheProgram(t *testing.T) {
@@ -30,19 +24,5 @@ func TestCommandsNameTheProgram(t *testing.T) {
 		if want := c.want + " run --seed 2"; got != want {
 			t.Errorf("%s: %q, want %q", c.arg0, got, want)
 		}
-	}
-}
-
-// chatty is an engine whose protocol prints debugging output without a line end.
-func chatty(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-	fmt.Print("lock granted ")
-	return fakeResult(r, reports.VerdictOK), nil
-}
-
-func TestWorkersMayPrint(t *testing.T) {
-	cmd, out, errs := start(t, "chatty", t.TempDir(), "--protocol", "2pl,occ", "--distribution", "uniform", "--jobs", "2", "--format", "json")
-	err := cmd.Wait()
-	if results, errJSON := reports.ReadJSON(out); err != nil || len(results) != 2 {
-		t.Errorf("%d results, want 2: %v, %v: %s", len(results), err, errJSON, errs)
 	}
 }

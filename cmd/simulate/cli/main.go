@@ -24,18 +24,24 @@ import (
 
 // Main runs the simulate command on the process's arguments and exits with its exit code.
 // The command knows every protocol and workload registered so far. It takes over the process: it
-// handles signals, monitors memory and calls [sim.TuneProcess].
+// handles signals, monitors memory and calls [sim.TuneProcess]. From then on, what the program writes to os.Stdout
+// goes to standard error, so that a protocol's prints stay out of the command's output.
 //
 // Sweeps start the executable again as worker processes, so the program must reach Main
 // with the same registrations whatever its arguments.
 func Main() { runProcess(sim.Run) }
 
 func runProcess(engine pool.Engine) {
-	guardMemory()
+	if len(os.Args) < 2 || os.Args[1] != pool.WorkerCommand {
+		supervise()
+	}
+	out, errs := pool.TakeStreams()
+	_ = os.Unsetenv(pool.ReportsVariable) // The name is valid.
+	guardMemory(errs)
 	sim.TuneProcess()
 	ctx, stop := signalContext()
 	defer stop()
-	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: os.Stdout, err: os.Stderr}
+	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: out, err: errs}
 	code := execute(ctx, env, os.Args[1:])
 	external.Close()
 	os.Exit(code)

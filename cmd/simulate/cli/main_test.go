@@ -50,6 +50,9 @@ func TestMain(m *testing.M) {
 		return
 	}
 	engines := map[string]pool.Engine{"": sim.Run, "shared": shared, "brief": brief, "panic": panics, "chatty": chatty, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
+	if os.Getenv(engineVariable) == "chatty" && os.Args[1] == pool.WorkerCommand {
+		fmt.Print(`{"result": {}} before Main`)
+	}
 	runProcess(engines[os.Getenv(engineVariable)])
 }
 

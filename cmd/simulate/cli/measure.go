@@ -174,7 +174,9 @@ func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcl
 	cmd.env.setGracePeriod(stopGrace)
 	return realcluster.Start(ctx, options, cmd.dataDir, func(address, dir string) *exec.Cmd {
 		args := []string{"simulate", joinName, address, "--key", "-", "--wait", "0", "--data-dir", dir}
-		return &exec.Cmd{Path: executable, Args: append(args, protofile.InheritedArgs()...)}
+		node := &exec.Cmd{Path: executable, Args: append(args, protofile.InheritedArgs()...)}
+		pool.ShowPrints(node)
+		return node
 	})
 }
 

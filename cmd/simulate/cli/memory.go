@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"os"
 
 	"interleave/internal/base/atomicfile"
@@ -12,26 +13,21 @@ import (
 // Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:
 //
 //   - The pool rejects runs whose estimated memory use exceeds the limit, before any run starts.
-//   - exitOnExhaustion ends a process that has nearly used up the machine's or container's memory.
+//   - A goroutine ends a process that has nearly used up the machine's or container's memory.
 //   - If an allocation fails, the parent process replaces the runtime's crash report with an error message:
 //     see package pool and supervise.
 //
-// guardMemory installs the last two.
-func guardMemory() {
+// guardMemory installs the second, which reports to errs.
+func guardMemory(errs io.Writer) {
 	if _, err := memlimit.Configured(); err != nil {
-		exitWithBadInput(err)
+		exitWithBadInput(errs, err)
 	}
-	if len(os.Args) < 2 || os.Args[1] != pool.WorkerCommand {
-		supervise()
-	}
-	go exitOnExhaustion()
+	go func() { exitWithBadInput(errs, pool.OutOfMemory(memlimit.AwaitExhaustion())) }()
 }
 
-func exitOnExhaustion() { exitWithBadInput(pool.OutOfMemory(memlimit.AwaitExhaustion())) }
-
 // exitWithBadInput prints err and exits, without waiting for the command to return.
-func exitWithBadInput(err error) {
+func exitWithBadInput(errs io.Writer, err error) {
 	atomicfile.DiscardUnfinished()
-	fmt.Fprintln(os.Stderr, "simulate: "+err.Error())
+	fmt.Fprintln(errs, "simulate: "+err.Error())
 	os.Exit(exitBadInput)
 }

@@ -69,9 +69,6 @@ func protocolsGiven(c *cobra.Command) (items []string) {
 func loadProtocolFiles(env *environment, c *cobra.Command) error {
 	if f := c.Flags().Lookup(protofile.InheritedFlag); f != nil {
 		output, isWorker := os.Stderr, c.Name() == pool.WorkerCommand
-		if isWorker { // The parent passes on the lines that are not reports.
-			output = os.Stdout
-		}
 		if tests := c.Flags().Lookup(nativeworker.TestsFlag); tests != nil && tests.Changed {
 			output = nil // The suite makes many thousands of calls.
 		}

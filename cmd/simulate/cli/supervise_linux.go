@@ -37,7 +37,8 @@ func supervise() {
 	if fd, err := strconv.Atoi(os.Getenv(stderrVariable)); err == nil {
 		_ = os.Unsetenv(stderrVariable)
 		syscall.CloseOnExec(fd)
-		supervisor, os.Stderr = os.Stderr, os.NewFile(uintptr(fd), os.Stderr.Name())
+		supervisor = new(*os.Stderr)
+		*os.Stderr = *os.NewFile(uintptr(fd), os.Stderr.Name()) // Loggers have copied the pointer.
 		atomicfile.Observe = tellSupervisor
 		limit := memlimit.Tightest()
 		fmt.Fprintf(supervisor, limitLine, limit.Source, limit.Available())
@@ -65,7 +66,7 @@ func supervise() {
 	if exhausted {
 		_ = child.Process.Kill() // Printing the stacks of thousands of goroutines would take a long time.
 		_ = child.Wait()
-		exitWithBadInput(pool.OutOfMemory(limit))
+		exitWithBadInput(os.Stderr, pool.OutOfMemory(limit))
 	}
 	_ = child.Wait() // Its exit status is forwarded below.
 	if status, ok := child.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {

@@ -223,6 +223,17 @@ func TestPrintsAndErrorsOfWorkers(t *testing.T) {
 		"at T5", "AssertionError mine.py:29 in access", `simulate run --protocol "a b/mine.py"`)
 }
 
+func TestPrintsOfAFileAreNoReports(t *testing.T) {
+	const printed = `{"result": {"digest": "printed"}}`
+	p := withStarter(t, "        if not blockers:", "        if tx.id == 5: print('{}\\n"+printed+"\\nsimulate: printed')\n        if not blockers:")
+	for _, jobs := range []string{"1", "2"} {
+		all, out := p.output(0, words("run --protocol ./mine.py --seed 1,2 --format json --jobs "+jobs+brief), "{} ", printed, "simulate: printed")
+		if results, err := reports.ReadJSON(strings.NewReader(out)); err != nil || len(results) != 2 || strings.Contains(out, "printed") {
+			t.Errorf("%s jobs: %d results, want 2: %v\n%s", jobs, len(results), err, all)
+		}
+	}
+}
+
 func TestMissingMethodsAreRefusedOrSkipped(t *testing.T) {
 	p := withStarter(t)
 	p.run(2, words("run --protocol ./mine.py --mix e"), "has no method scan")
