@@ -55,6 +55,7 @@ import "embed"
 //go:embed internal/base/message/*[^_]????.go internal/base/message/*[^t].go
 //go:embed internal/base/names/*[^_]????.go internal/base/names/*[^t].go
 //go:embed internal/base/note/*[^_]????.go internal/base/note/*[^t].go
+//go:embed internal/base/outdir/*[^_]????.go internal/base/outdir/*[^t].go
 //go:embed internal/base/param/*[^_]????.go internal/base/param/*[^t].go
 //go:embed internal/base/parts/*[^_]????.go internal/base/parts/*[^t].go
 //go:embed internal/base/process/*[^_]????.go internal/base/process/*[^t].go

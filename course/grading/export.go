@@ -4,13 +4,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"path/filepath"
 	"strconv"
 	"strings"
 
 	"interleave/course/assignment"
 	"interleave/experiments/prototest"
-	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/outdir"
 	"interleave/reports/render/safecsv"
 )
 
@@ -33,18 +32,24 @@ func (c *Class) writeReports(s *Sheet) error {
 		encoder.SetIndent("", "  ")
 		return encoder.Encode(s)
 	}
+	files := map[string]string{}
 	for _, report := range []struct {
 		name  string
 		write func(io.Writer) error
 	}{{jsonFile, writeJSON}, {htmlFile, s.writeHTML}, {csvFile, s.WriteCSV}} {
 		var text strings.Builder
-		err := report.write(&text)
-		if err == nil {
-			err = atomicfile.Write(filepath.Join(c.Dir, report.name), atomicfile.OwnPart, text.String())
-		}
-		if err != nil {
+		if err := report.write(&text); err != nil {
 			return fmt.Errorf("out: %w", err)
 		}
+		files[report.name] = text.String()
+	}
+	return c.write(files)
+}
+
+// write writes files to Dir.
+func (c *Class) write(files map[string]string) error {
+	if err := outdir.Write(c.Dir, c.Status, files); err != nil {
+		return fmt.Errorf("out: %w", err)
 	}
 	return nil
 }

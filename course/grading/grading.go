@@ -16,8 +16,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
@@ -36,6 +34,7 @@ import (
 type Class struct {
 	Assignment  *assignment.Assignment
 	Submissions []Submission
+	Folder      string // that has the submissions, or "" for a single one
 	Search      property.Search
 	// ForAuthor spends time on what changes no grade: further failures of properties, and advice on declarations.
 	ForAuthor bool
@@ -63,10 +62,11 @@ type record struct {
 // Grade grades the submissions, and writes the files of Dir.
 func (c *Class) Grade(ctx context.Context) (*Sheet, error) {
 	if c.Dir != "" {
-		if err := os.MkdirAll(filepath.Join(c.Dir, feedbackDir), 0o777); err != nil {
-			return nil, exit.Badf("out: %w", err)
+		var claim atomicfile.Claim
+		defer claim.Release()
+		if err := c.openDir(&claim); err != nil {
+			return nil, err
 		}
-		atomicfile.RemoveAbandoned(filepath.Join(c.Dir, feedbackDir))
 	}
 	grades, keys := make([]*Grade, len(c.Submissions)), make([]string, len(c.Submissions))
 	pending := make(chan int, len(grades))
@@ -121,8 +121,16 @@ func (c *Class) commonKey() string {
 	return key
 }
 
-func (c *Class) fileOf(s *Submission, extension string) string {
-	return filepath.Join(c.Dir, feedbackDir, s.ID+extension)
+// feedbackFile names a file of the submission with an ID, within Class.Dir.
+func feedbackFile(id, extension string) string { return feedbackDir + "/" + id + extension }
+
+// readRecord returns the stored record of the submission with an ID, or nil.
+func (c *Class) readRecord(id string) *record {
+	var r record
+	if !c.readJSON(feedbackFile(id, ".json"), &r) || r.Report == nil {
+		return nil
+	}
+	return &r
 }
 
 // stored returns the outcome with a key, or nil.
@@ -130,9 +138,8 @@ func (c *Class) stored(s *Submission, key string) *outcome {
 	if c.Dir == "" {
 		return nil
 	}
-	var r record
-	text, err := os.ReadFile(c.fileOf(s, ".json"))
-	if err != nil || json.Unmarshal(text, &r) != nil || r.Key != key || r.Report == nil || r.TimeLimit != 0 && r.TimeLimit < c.TimeLimit {
+	r := c.readRecord(s.ID)
+	if r == nil || r.Key != key || r.TimeLimit != 0 && r.TimeLimit < c.TimeLimit {
 		return nil
 	}
 	for i := 0; c.Each != nil && i < len(r.Report.Properties); i++ {
@@ -161,10 +168,10 @@ func (c *Class) grade(ctx context.Context, s *Submission, key string, p *progres
 	}
 	text, err := json.Marshal(record{key, *o})
 	if err == nil {
-		err = atomicfile.Write(c.fileOf(s, ".txt"), atomicfile.OwnPart, g.feedback())
+		err = c.write(map[string]string{feedbackFile(s.ID, ".txt"): g.feedback()})
 	}
-	if err == nil {
-		err = atomicfile.Write(c.fileOf(s, ".json"), atomicfile.OwnPart, string(text))
+	if err == nil { // The record comes last, because it says that the submission is done.
+		err = c.write(map[string]string{feedbackFile(s.ID, ".json"): string(text)})
 	}
 	return g, err
 }

@@ -7,10 +7,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/protofile"
 	"interleave/txnproto/external"
 )
@@ -25,12 +27,13 @@ type Submission struct {
 	Registered bool
 	Problem    string // why the directory has no protocol, or ""
 
+	entry string   // the name of its file or directory, by which a roster knows it
 	files []string // those of its directory, if it has its own
 }
 
 // Registered returns a registered protocol as a submission.
 func Registered(name string) Submission {
-	return Submission{Name: name, ID: name, Path: name, Registered: true}
+	return Submission{Name: name, ID: name, Path: name, Registered: true, entry: name}
 }
 
 // Single returns a file or a directory as one submission.
@@ -51,22 +54,32 @@ func Single(path string) (Submission, error) {
 }
 
 // InFolder returns a submission for each protocol and each directory in a folder, and the names of its other files. It
-// leaves out the directory except, which may be "".
-func InFolder(folder, except string) (all []Submission, ignored []string, _ error) {
+// leaves out directories of grades, such as out, which may be "".
+func InFolder(folder, out string) (all []Submission, ignored []string, _ error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, nil, err
 	}
-	excepted, _ := os.Stat(except) // If it does not exist, it is no entry.
+	hasGrades := out != "" && relative(folder, out) == "." || outdir.Exists(folder, rosterFile)
 	for _, e := range entries {
 		path := filepath.Join(folder, e.Name())
 		switch info, err := os.Stat(path); {
-		case isClutter(e.Name()), err == nil && os.SameFile(info, excepted):
+		case isClutter(e.Name()), hasGrades && slices.Contains([]string{csvFile, htmlFile, jsonFile, rosterFile}, e.Name()):
 		case err == nil && info.IsDir():
-			all = append(all, fromDirectory(path))
+			s := fromDirectory(path)
+			holdsOut, isEmpty := out != "" && isWithin(path, out), s.Problem == noProtocol
+			switch {
+			case holdsOut && !isEmpty && !outdir.Exists(path, jsonFile) && !outdir.Exists(path, rosterFile):
+				return nil, nil, fmt.Errorf("--out %s is part of the submission %s: want another directory", out, s.Name)
+			case holdsOut, isEmpty && hasGrades && (e.Name() == feedbackDir || e.Name() == outdir.Previous):
+			case isEmpty && slices.ContainsFunc(s.files, func(file string) bool { return filepath.Base(file) == jsonFile || filepath.Base(file) == rosterFile }):
+				ignored = append(ignored, e.Name())
+			default:
+				all = append(all, s)
+			}
 		case external.IsLibrary(platformPrefix().ReplaceAllString(e.Name(), "$1$2")):
 		case isArchive(path) && !slices.ContainsFunc(entries, func(other fs.DirEntry) bool { return other.Name() == stem(path) }):
-			all = append(all, Submission{Name: printable(stem(path)), Path: path})
+			all = append(all, fromFile(path))
 		case err == nil && (external.IsSource(path) || isProgram(path) && !hasSource(path)):
 			all = append(all, fromFile(path))
 		case !isProgram(path):
@@ -77,17 +90,35 @@ func InFolder(folder, except string) (all []Submission, ignored []string, _ erro
 	for _, s := range all {
 		uses[s.Name]++
 	}
-	taken := map[string]bool{}
 	for i := range all {
 		s := &all[i]
 		if s.Problem == "" && uses[s.Name] > 1 && filepath.Dir(s.Path) == filepath.Clean(folder) {
 			s.Name = printable(filepath.Base(s.Path))
 		}
-		s.ID = identifier(s.Name, taken)
-		taken[s.ID] = true
 	}
+	assignIDs(all, map[string]string{})
 	return all, ignored, nil
 }
+
+// assignIDs gives each submission the ID that its entry has in ids, to which it adds the new ones.
+func assignIDs(all []Submission, ids map[string]string) {
+	owners := map[string]int{}
+	taken := map[string]bool{}
+	for _, id := range ids { // order: into maps
+		owners[id]++
+		taken[id] = true
+	}
+	for i := range all {
+		s := &all[i]
+		id := ids[s.entry]
+		if isValid := validID().MatchString(id) && owners[id] == 1; !isValid { // The user may have edited the roster.
+			id = identifier(s.Name, taken)
+		}
+		s.ID, ids[s.entry], taken[id] = id, id, true
+	}
+}
+
+var validID = lazyregexp.New(`^[\pL\pN][\pL\pN-]*$`)
 
 func identifier(name string, taken map[string]bool) string {
 	base := strings.Trim(fmt.Sprintf("%.50s", protofile.PlainName(name+".py")), "-")
@@ -133,18 +164,25 @@ func hasSource(program string) bool {
 	})
 }
 
-func fromFile(path string) Submission { return Submission{Name: printable(stem(path)), Path: path} }
+func fromFile(path string) Submission {
+	return Submission{Name: printable(stem(path)), Path: path, entry: entryOf(path)}
+}
+
+// entryOf escapes what is not UTF-8, which JSON would lose.
+func entryOf(path string) string { return strings.Trim(strconv.Quote(filepath.Base(path)), `"`) }
+
+const noProtocol = "it has no .py, .java or .cpp file"
 
 func fromDirectory(dir string) Submission {
 	absolute, _ := filepath.Abs(dir) // It only gives "." a name.
-	s := Submission{Name: printable(filepath.Base(absolute)), Path: dir, files: filesBelow(dir)}
+	s := Submission{Name: printable(filepath.Base(absolute)), Path: dir, entry: entryOf(absolute), files: filesBelow(dir)}
 	candidates := matching(s.files, external.IsSource)
 	if candidates == nil {
 		candidates = matching(s.files, isProgram)
 	}
 	switch mains := mainFiles(candidates); len(mains) {
 	case 0:
-		s.Problem = "it has no .py, .java or .cpp file"
+		s.Problem = noProtocol
 		if archives := matching(s.files, isArchive); archives != nil {
 			s.Path, s.Problem = archives[0], ""
 		}

@@ -14,6 +14,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/names"
 	"interleave/internal/base/note"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/result"
@@ -158,13 +159,13 @@ func (s *Study) tables(runs []int) (tables [][]int) {
 
 func (s *Study) measureGroup(show func(share float64), group []int, done func(int, *result.Result) error) (err error) {
 	began := time.Now().UTC().Format(time.RFC3339Nano)
-	rows, histories := make([]*slicedRun, len(group)), make([]*atomicfile.File, len(group))
+	rows, histories := make([]*slicedRun, len(group)), make([]*outdir.File, len(group))
 	for at, i := range group {
 		if rows[at], err = s.newRow(i); err != nil {
 			return err
 		}
 		if path := s.Runs[i].History; path != "" {
-			if histories[at], err = atomicfile.Create(path, atomicfile.OwnPart); err != nil {
+			if histories[at], err = outdir.Create(path, atomicfile.OwnPart); err != nil {
 				return fmt.Errorf("history: %w", err)
 			}
 			defer histories[at].Discard()
@@ -187,7 +188,7 @@ func (s *Study) measureGroup(show func(share float64), group []int, done func(in
 		}
 		err = errors.Join(err, done(i, r))
 		if histories[at] != nil {
-			err = errors.Join(err, histories[at].Commit())
+			err = errors.Join(err, histories[at].Commit(nil))
 		}
 	}
 	return err

@@ -18,6 +18,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/reports"
 	"interleave/sim/pool/store"
 )
@@ -32,11 +33,13 @@ import (
 //	nights/ID/interrupted/    runs of interrupted jobs that this night could not reuse
 //	nights/ID/simulate        the executable, for the baseline and the latest night
 //	unfinished/runs-HASH/     a sweep store with the runs of a night that is not yet recorded
-//	.staging/                 files being written; the next job discards them
+//	.simulate-staging/        files being written; the next job discards them
 //	trend.html, report.*      derived; rewritten by each job
+//	previous/                 files that a job would otherwise have replaced or removed; see package outdir
 type directory struct {
 	history
 	root  string
+	log   io.Writer // receives notes
 	lock  *os.File
 	sweep string // tonight's store in unfinishedDir
 }
@@ -47,8 +50,9 @@ const (
 	addedFile     = "added.json"
 	nightsDir     = "nights"
 	unfinishedDir = "unfinished"
-	stagingDir    = ".staging/night"
-	stagingFile   = ".staging/file"
+	storePrefix   = "runs-" // of the stores in unfinishedDir
+	stagingDir    = ".simulate-staging/night"
+	stagingFile   = ".simulate-staging/file"
 
 	maxHistoryBytes = 64 << 20 // bytes of the history.jsonl of a nightly job
 )
@@ -67,8 +71,8 @@ var reportFiles = []string{"report.txt", "report.md"}
 
 // open locks the directory, creating it if necessary, and reads its history. It removes the outdated files before it
 // writes anything, because on a full disk they could not be replaced.
-func open(root string, outdated ...string) (*directory, error) {
-	d := &directory{root: root}
+func open(root string, log io.Writer, outdated ...string) (*directory, error) {
+	d := &directory{root: root, log: log}
 	err := os.MkdirAll(d.path(nightsDir), 0o777)
 	if err != nil {
 		return nil, fmt.Errorf("dir: %w: want a writable directory", err)
@@ -77,7 +81,7 @@ func open(root string, outdated ...string) (*directory, error) {
 		return nil, fmt.Errorf("%s: %w", root, err)
 	}
 	for _, name := range outdated {
-		_ = os.Remove(d.path(name)) // if it cannot be replaced either, writing it reports the error
+		_ = d.remove(name) // if it cannot be replaced either, writing it reports the error
 	}
 	if err := d.load(); err != nil {
 		d.close()
@@ -109,14 +113,14 @@ func (d *directory) load() error {
 	}
 	// If git saw the directory, every build in the enclosing clone would count as modified.
 	if !store.Exists(d.root, ".gitignore") {
-		if err := d.write(".gitignore", []byte("*\n")); err != nil {
+		if err := d.writeFrom(".gitignore", strings.NewReader("*\n"), 0o666); err != nil {
 			return err
 		}
 	}
 	text, err := d.historyText()
 	if err == nil && len(bytes.TrimSpace(text)) == 0 && d.hadHistory() {
 		text = []byte(deletedMarker + "\n")
-		err = d.write(historyFile, text)
+		err = d.writeHistory(text)
 	}
 	if err != nil {
 		return err
@@ -210,7 +214,13 @@ func (d *directory) commit(e entry, r *report, files map[string][]*reports.Resul
 	if err := d.write(filepath.Join(stagingDir, "report.txt"), []byte(r.text.String())); err != nil {
 		return err
 	}
-	if err := rename(d.path(stagingDir), d.path(nightsDir, e.ID)); err != nil {
+	sum, err := outdir.SumOfFile(d.path(stagingDir, executableFile))
+	if err != nil {
+		return err
+	}
+	// The checksum lets pruneExecutables remove the file.
+	err = d.replace(filepath.Join(nightsDir, e.ID, executableFile), sum, func() error { return rename(d.path(stagingDir), d.path(nightsDir, e.ID)) })
+	if err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -250,15 +260,15 @@ func (d *directory) append(e entry) error {
 	if len(text) > 0 && text[len(text)-1] != '\n' {
 		text = append(text, '\n')
 	}
-	if err := d.write(historyFile, slices.Concat(text, line, []byte("\n"))); err != nil {
+	if err := d.writeHistory(slices.Concat(text, line, []byte("\n"))); err != nil {
 		return err
 	}
 	d.add(e)
 	return nil
 }
 
-// clearUnfinished removes the store of the night just recorded. Runs that interrupted jobs left
-// with another build or spec move into that night's directory.
+// clearUnfinished removes the runs of the night just recorded from their store. Runs that interrupted jobs left
+// with another build or spec move into that night's directory, and so does anything else in a store.
 func (d *directory) clearUnfinished() error {
 	stores, err := os.ReadDir(d.path(unfinishedDir))
 	if err != nil {
@@ -267,17 +277,26 @@ func (d *directory) clearUnfinished() error {
 	to := d.path(nightsDir, d.latest().ID, "interrupted")
 	for _, s := range stores {
 		from := d.path(unfinishedDir, s.Name())
-		if s.Name() == d.sweep {
-			from = filepath.Join(from, "previous")
-		}
-		if left, _ := os.ReadDir(from); len(left) == 0 {
+		if !strings.HasPrefix(s.Name(), storePrefix) {
 			continue
 		}
-		if err := cmp.Or(os.MkdirAll(to, 0o777), atomicfile.Rename(from, filepath.Join(to, s.Name()))); err != nil {
-			return err
+		if s.Name() == d.sweep {
+			store.RemoveRuns(from)
+			if left, _ := os.ReadDir(from); len(left) == 1 && left[0].Name() == store.PreviousDir {
+				from = filepath.Join(from, store.PreviousDir)
+			}
+		}
+		if left, _ := os.ReadDir(from); len(left) > 0 {
+			if err := cmp.Or(os.MkdirAll(to, 0o777), atomicfile.Rename(from, filepath.Join(to, s.Name()))); err != nil {
+				return err
+			}
+		}
+		if s.IsDir() {
+			_ = os.Remove(d.path(unfinishedDir, s.Name())) // It is empty, or has moved.
 		}
 	}
-	return atomicfile.RemoveAll(d.path(unfinishedDir))
+	_ = os.Remove(d.path(unfinishedDir)) // It stays if it has files of the user.
+	return nil
 }
 
 // pruneExecutables removes the executables that no benchmark will need. Results stay.
@@ -288,12 +307,13 @@ func (d *directory) pruneExecutables() error {
 	}
 	latest := d.latest()
 	nights, err := os.ReadDir(d.path(nightsDir))
+	var unused []string
 	for _, n := range nights {
 		if n.IsDir() && n.Name() != base.ID && n.Name() != latest.ID {
-			err = errors.Join(err, atomicfile.RemoveAll(d.path(nightsDir, n.Name(), executableFile)))
+			unused = append(unused, nightsDir+"/"+n.Name()+"/"+executableFile)
 		}
 	}
-	return err
+	return errors.Join(err, d.remove(unused...))
 }
 
 func (d *directory) writeReport(r *report) error {
@@ -307,7 +327,25 @@ func (d *directory) writeIncomplete(why string) error {
 }
 
 func (d *directory) write(name string, text []byte) error {
-	return d.writeFrom(name, bytes.NewReader(text), 0o666)
+	return d.replace(name, outdir.SumOf(string(text)), func() error { return d.writeFrom(name, bytes.NewReader(text), 0o666) })
+}
+
+// writeHistory replaces the history by a text that includes it, with any repairs by the user.
+func (d *directory) writeHistory(text []byte) error {
+	return d.writeFrom(historyFile, bytes.NewReader(text), 0o666)
+}
+
+// replace calls write, which gives a file that checksum, under the rule of package outdir.
+func (d *directory) replace(name string, sum outdir.Sum, write func() error) error {
+	files := outdir.Open(d.root, d.log)
+	defer files.Close()
+	return files.Replace(map[string]outdir.Sum{filepath.ToSlash(name): sum}, write)
+}
+
+func (d *directory) remove(names ...string) error {
+	files := outdir.Open(d.root, d.log)
+	defer files.Close()
+	return files.Remove(names...)
 }
 
 // writeFrom replaces a file atomically. Unlike package atomicfile it syncs, because a history

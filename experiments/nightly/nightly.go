@@ -66,7 +66,7 @@ type Job struct {
 // Run executes and records the night. It returns ErrRegression or ErrInconclusive if the night does
 // not pass, and another error if the job did not complete.
 func (j *Job) Run(ctx context.Context) error {
-	d, err := open(j.Dir, reportFiles...)
+	d, err := open(j.Dir, j.Pool.Log, reportFiles...)
 	if err != nil {
 		return err
 	}
@@ -150,16 +150,16 @@ const stillRunning = "it is still running, or was killed"
 
 // MarkStarted creates dir and replaces its report, for a caller with lengthy work to do before
 // Run. It fails if another job is active.
-func MarkStarted(dir string) error { return replaceReport(dir, stillRunning) }
+func MarkStarted(dir string, log io.Writer) error { return replaceReport(dir, log, stillRunning) }
 
 // ReportFailure replaces the report in dir for a job that could not start, so that the previous
 // report does not pass for this night's. It returns cause, joined with any error of its own.
-func ReportFailure(dir string, cause error) error {
-	return errors.Join(cause, replaceReport(dir, cause.Error()))
+func ReportFailure(dir string, log io.Writer, cause error) error {
+	return errors.Join(cause, replaceReport(dir, log, cause.Error()))
 }
 
-func replaceReport(dir, why string) error {
-	d, err := open(dir, reportFiles...)
+func replaceReport(dir string, log io.Writer, why string) error {
+	d, err := open(dir, log, reportFiles...)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func Accept(dir, reason string, now time.Time, out io.Writer) error {
 	if _, err := os.Stat(dir); errors.Is(err, os.ErrNotExist) {
 		return errEmpty
 	}
-	d, err := open(dir)
+	d, err := open(dir, out)
 	if err != nil {
 		return err
 	}

@@ -151,7 +151,7 @@ func must(t testing.TB, err error) {
 
 func mustOpen(t *testing.T, dir string) *directory {
 	t.Helper()
-	d, err := open(dir)
+	d, err := open(dir, nil)
 	must(t, err)
 	t.Cleanup(func() { d.lock.Close() })
 	return d
@@ -204,6 +204,33 @@ func TestRegressionRecursUntilAccepted(t *testing.T) {
 	for pattern, want := range map[string]int{executableFile: 2, resultsFile: 5, "report.txt": 5} {
 		if got, _ := filepath.Glob(filepath.Join(f.dir, nightsDir, "*", pattern)); len(got) != want {
 			t.Errorf("want %d of %s: %v", want, pattern, got)
+		}
+	}
+}
+
+func TestCleaningUpSparesTheUsersFiles(t *testing.T) {
+	f := newFixture(t)
+	f.expect(nil)
+	f.expect(nil)
+	f.expect(nil)
+	if _, err := os.Stat(filepath.Join(f.dir, "previous")); err == nil {
+		t.Error("a job has kept its own reports or executables")
+	}
+	executables, _ := filepath.Glob(filepath.Join(f.dir, nightsDir, "*", executableFile))
+	writeFile(t, executables[1], "my build")
+	for _, name := range []string{".staging/notes", "unfinished/notes"} {
+		must(t, os.MkdirAll(filepath.Join(f.dir, filepath.Dir(name)), 0o777))
+		writeFile(t, filepath.Join(f.dir, name), "mine")
+	}
+	f.engine = after(f.engine, func(spec.Run, *reports.Result) {
+		stores, _ := filepath.Glob(filepath.Join(f.dir, unfinishedDir, storePrefix+"*"))
+		writeFile(t, filepath.Join(stores[0], "notes"), "on these runs")
+	})
+	f.expect(nil)
+	wantEqual(t, "the notes", f.file(".staging/notes")+f.file("unfinished/notes"), "minemine")
+	for _, pattern := range []string{"previous/edited/nights/*/" + executableFile, "nights/*/interrupted/*/*"} {
+		if kept, _ := filepath.Glob(filepath.Join(f.dir, pattern)); len(kept) != 1 {
+			t.Errorf("%s matches %q, want only the user's file", pattern, kept)
 		}
 	}
 }
@@ -381,7 +408,7 @@ func TestConcurrentJobIsRefused(t *testing.T) {
 	before, report := f.recorded(), f.file("report.txt")
 	mustOpen(t, f.dir)
 	_, err := f.run(t.Context())
-	for _, err := range []error{err, Accept(f.dir, "now", f.now, io.Discard), MarkStarted(f.dir), ReportFailure(f.dir, io.EOF)} {
+	for _, err := range []error{err, Accept(f.dir, "now", f.now, io.Discard), MarkStarted(f.dir, nil), ReportFailure(f.dir, nil, io.EOF)} {
 		wantError(t, err, "locked by another nightly job")
 	}
 	if _, err := os.Stat(filepath.Join(f.dir, stagingDir)); err != nil || !maps.Equal(before, f.recorded()) || report != f.file("report.txt") {

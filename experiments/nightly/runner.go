@@ -38,7 +38,7 @@ func newRunner(j *Job, d *directory) (*runner, error) {
 		fmt.Fprintf(identities, "%q", r.Identity())
 	}
 	// Each spec has its own store. Earlier releases left stores with shorter names, which refuse runs outside the spec.
-	d.sweep = fmt.Sprintf("runs-%x", identities.Sum(nil)[:6])
+	d.sweep = fmt.Sprintf("%s%x", storePrefix, identities.Sum(nil)[:6])
 	dir := d.path(unfinishedDir, d.sweep)
 	if store.Exists(d.path(unfinishedDir), d.sweep) {
 		fmt.Fprintf(j.Pool.Log, "simulate: note: resuming %s\n", dir)

@@ -86,7 +86,7 @@ func main() {
 
 // buildAndRun returns an *exec.ExitError only for simulate, never for the build.
 func buildAndRun(ctx context.Context, dir string, args ...string) error {
-	if err := nightly.MarkStarted(dir); err != nil {
+	if err := nightly.MarkStarted(dir, os.Stderr); err != nil {
 		return err
 	}
 	simulate, err := filepath.Abs(filepath.Join(dir, ".build", nightly.ExecutableName()))
@@ -94,7 +94,7 @@ func buildAndRun(ctx context.Context, dir string, args ...string) error {
 		return err
 	}
 	if text, err := exec.CommandContext(ctx, "go", "build", "-buildvcs=auto", "-o", simulate, "./cmd/simulate").CombinedOutput(); err != nil {
-		return nightly.ReportFailure(dir, fmt.Errorf("build: %v: %s", err, bytes.TrimSpace(text)))
+		return nightly.ReportFailure(dir, os.Stderr, fmt.Errorf("build: %v: %s", err, bytes.TrimSpace(text)))
 	}
 	c := exec.CommandContext(ctx, simulate, append([]string{"nightly", "--git", "--dir", dir}, args...)...)
 	c.Stdout, c.Stderr = os.Stdout, os.Stderr

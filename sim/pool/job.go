@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
 	"interleave/reports"
@@ -110,7 +111,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 	if err := atomicfile.CheckClosed("", j.History, j.Events); err != nil {
 		return nil, err
 	}
-	var files []*atomicfile.File
+	var files []*outdir.File
 	for _, wanted := range []struct {
 		name string
 		to   *io.Writer
@@ -118,7 +119,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 		if wanted.name == "" {
 			continue
 		}
-		f, err := atomicfile.Create(wanted.name, j.Part)
+		f, err := outdir.Create(wanted.name, j.Part)
 		if err != nil {
 			return nil, err
 		}
@@ -128,7 +129,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 	}
 	var events *timeline.Trace
 	if j.Events != "" {
-		f, err := atomicfile.Create(j.Events, j.Part)
+		f, err := outdir.Create(j.Events, j.Part)
 		if err != nil {
 			return nil, err
 		}
@@ -150,7 +151,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 		}
 	}
 	for _, f := range files {
-		if err := f.Commit(); err != nil {
+		if err := f.Commit(nil); err != nil { // The command has announced any file that this moves.
 			return nil, err
 		}
 	}

@@ -36,7 +36,7 @@ func TestCalibrateRecoversCostsAndResumes(t *testing.T) {
 	if math.Abs(r.Fitted["cpu"]-2) > 0.05 || !r.Rows[0].UsedForFit || r.Rows[3].UsedForFit || r.Accuracy["throughput"].Rows != 1 {
 		t.Errorf("got %+v", r)
 	}
-	if files, _ := filepath.Glob("fitted/*.*"); len(files) != 9 {
+	if files, _ := filepath.Glob("fitted/*.*"); len(withoutRecord(files)) != 9 {
 		t.Errorf("want one spec, the request, the JSON, the page, the checksums, the captions and a figure in three formats, got %v", files)
 	}
 	wantOutput(t, "report fitted --html again.html", exitOK)

@@ -36,7 +36,7 @@ func TestSecondExperimentInADirectoryIsRefused(t *testing.T) {
 		}
 		_, errs, code := command(engine, "", words(t, c.first+common)...)
 		left, _ := filepath.Glob(dir + "/.*")
-		if code != exitOK || !started || left != nil || fileText(t, filepath.Join(dir, c.report)) == "" {
+		if code != exitOK || !started || len(withoutRecord(left)) > 0 || fileText(t, filepath.Join(dir, c.report)) == "" {
 			t.Errorf("%s: exit %d, left %v: %s", c.first, code, left, errs)
 		}
 	}

@@ -15,10 +15,10 @@ import (
 )
 
 // writeExperiment writes the derived files of a sweep to its --out directory, and returns their sorted names.
-func writeExperiment(dir string, derive func() (map[string]string, error)) ([]string, error) {
+func writeExperiment(env *environment, dir string, derive func() (map[string]string, error)) ([]string, error) {
 	files, err := derive()
 	if err == nil {
-		err = store.ReplaceAll(dir, files)
+		err = store.ReplaceAll(dir, env.err, files)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("out: %w", err)

@@ -58,7 +58,7 @@ func (cmd *explainCommand) run(c *cobra.Command, _ []string) error {
 	if err != nil {
 		return err
 	}
-	if err := checkWritable("svg", cmd.svg); err != nil {
+	if err := cmd.env.checkWritable("svg", cmd.svg); err != nil {
 		return err
 	}
 	charts, err := sim.ExplainAll(c.Context(), runs)
@@ -69,7 +69,7 @@ func (cmd *explainCommand) run(c *cobra.Command, _ []string) error {
 		return err
 	}
 	if cmd.svg != "" {
-		if err := writeFile("svg", cmd.svg, sequence.File(charts, cmd.details)); err != nil {
+		if err := cmd.env.writeFile("svg", cmd.svg, sequence.File(charts, cmd.details)); err != nil {
 			return err
 		}
 	}

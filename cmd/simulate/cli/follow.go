@@ -169,7 +169,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 	}
 	title := runtext.NameAmong(candidates, result)
 	if sw.svg != "" {
-		if err := writeFile("svg", sw.svg, life.SVG(title)); err != nil {
+		if err := sw.env.writeFile("svg", sw.svg, life.SVG(title)); err != nil {
 			return err
 		}
 	}

@@ -484,7 +484,7 @@ func TestHistoryAndCheck(t *testing.T) {
 			t.Errorf("level %q: exit %d: %s%s", level, code, out, errs)
 		}
 	}
-	if names, err := filepath.Glob(".*"); err != nil || len(names) > 0 {
+	if names, err := filepath.Glob(".*"); err != nil || len(withoutRecord(names)) > 0 {
 		t.Errorf("left behind: %v %v", names, err)
 	}
 }
@@ -512,7 +512,7 @@ func TestHistoriesAreNamed(t *testing.T) {
 	if code != 0 || errs != want {
 		t.Errorf("exit %d: %s", code, errs)
 	}
-	if files, err := filepath.Glob("*"); err != nil || strings.Join(files, " ") != "h-01-2pl-uniform.jsonl h-02-occ-uniform.jsonl" {
+	if files, err := filepath.Glob("*"); err != nil || strings.Join(withoutRecord(files), " ") != "h-01-2pl-uniform.jsonl h-02-occ-uniform.jsonl" {
 		t.Errorf("files %v, %v", files, err)
 	}
 }
@@ -545,7 +545,7 @@ func TestPage(t *testing.T) {
 			t.Errorf("--html %s: exit %d, %q:\n%s", file, code, errs, out)
 		}
 	}
-	if left, err := os.ReadDir("."); err != nil || len(left) > 0 {
+	if left, err := filepath.Glob("*"); err != nil || len(withoutRecord(left)) > 0 {
 		t.Errorf("left behind: %v %v", left, err)
 	}
 }

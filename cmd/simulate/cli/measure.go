@@ -155,11 +155,11 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	}
 	scope := scopeOfRuns(runs)
 	scope.measured = true
-	if err := cmp.Or(cmd.output.metrics.check(scope), checkOutputSettings(s), bad(s.CheckFiles(runs))); err != nil {
+	if err := cmp.Or(cmd.output.metrics.check(scope), cmd.env.checkRunFiles(s, runs, "")); err != nil {
 		return nil, err
 	}
 	cmd.output.noteUnused(cmd.store.Dir != "")
-	return &measure.Study{Spec: s, Runs: runs, Slices: cmd.slices, Dir: cmd.dataDir}, cmd.output.files.prepare()
+	return &measure.Study{Spec: s, Runs: runs, Slices: cmd.slices, Dir: cmd.dataDir}, cmd.output.files.prepare(cmd.env)
 }
 
 func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcluster.Cluster, error) {
@@ -282,7 +282,7 @@ func (cmd *measureCommand) save(figures []string) ([]string, error) {
 		return nil, nil
 	}
 	m := outfiles.Measurement{Request: cmd.request, Calibrated: cmd.study.Spec, Results: cmd.store.Results(), Commit: commit(), Figures: figures}
-	return writeExperiment(cmd.store.Dir, m.Files)
+	return writeExperiment(cmd.env, cmd.store.Dir, m.Files)
 }
 
 // publish writes the files of the runs that have finished, and prints them. A command that ended before its predictions

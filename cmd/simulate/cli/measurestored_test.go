@@ -55,7 +55,7 @@ func storedMeasurementOf(t *testing.T, twoRuns string, finished int, fsync strin
 	}
 	files, err := outfiles.Measurement{Request: request, Calibrated: s, Results: m.Results()}.Files()
 	must(err)
-	must(store.ReplaceAll(m.Dir, files))
+	must(store.ReplaceAll(m.Dir, nil, files))
 	return m.Dir
 }
 
@@ -84,7 +84,7 @@ func TestMeasuredSurgeHasAMeasuredBaseline(t *testing.T) {
 func TestVerifyFindsDamageToAMeasurement(t *testing.T) {
 	dir := storedMeasurement(t, 2, "1ms")
 	files, _ := filepath.Glob(dir + "/*.*")
-	for _, file := range files {
+	for _, file := range withoutRecord(files) {
 		text := fileText(t, file)
 		write(t, file, strings.Replace(text, "1", "2", 1))
 		wantOutput(t, "verify "+dir, exitFailed, filepath.Base(file)+" was changed")

@@ -1,14 +1,14 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/txnproto/external"
 )
 
@@ -46,13 +46,13 @@ func (cmd *newCommand) run(_ *cobra.Command, args []string) error {
 	if _, err := os.Lstat(path); err == nil {
 		return badf("file: %s exists already: want a new name", path)
 	}
-	if err := checkWritable("file", path); err != nil {
+	if err := cmd.env.checkWritable("file", path); err != nil {
 		return err
 	}
 	if err := cmd.writeLibrary(s); err != nil {
 		return err
 	}
-	if err := writeFile("file", path, s.Text); err != nil {
+	if err := writeNew(path, s.Text); err != nil {
 		return err
 	}
 	text := fmt.Sprintf("Wrote %s, which implements wait-die. %s documents the methods.\n", path, s.LibraryPath)
@@ -65,13 +65,18 @@ func (cmd *newCommand) run(_ *cobra.Command, args []string) error {
 	return nil
 }
 
+// writeNew writes a file that does not exist. It is not recorded as an output, because it belongs to the user even before
+// the first edit.
+func writeNew(path, text string) error {
+	return withFlag("file", atomicfile.Write(path, atomicfile.OwnPart, text))
+}
+
 // writeLibrary leaves a file that exists, which the user may have edited.
 func (cmd *newCommand) writeLibrary(s *external.Starter) error {
-	old, err := input.ReadFile(s.LibraryPath, 1<<20)
-	if errors.Is(err, fs.ErrNotExist) {
-		return writeFile("file", s.LibraryPath, s.Library)
+	if !outdir.Exists("", s.LibraryPath) {
+		return writeNew(s.LibraryPath, s.Library)
 	}
-	if string(old) != s.Library {
+	if old, _ := input.ReadFile(s.LibraryPath, 1<<20); string(old) != s.Library {
 		cmd.env.note(s.LibraryPath + " is not the library of this release: remove it, and the next simulate new writes that")
 	}
 	return nil

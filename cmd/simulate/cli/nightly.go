@@ -119,7 +119,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	executable, errExecutable := keptExecutable()
 	build, errBuild := buildID()
 	if err := errors.Join(errSpec, errMetric, errExecutable, errBuild); err != nil {
-		return nightly.ReportFailure(cmd.dir, err)
+		return nightly.ReportFailure(cmd.dir, cmd.env.err, err)
 	}
 	cmd.noteUnused(cmd.env)
 	noteUnusedKeys(cmd.env, s)

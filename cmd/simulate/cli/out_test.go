@@ -9,12 +9,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/base/outdir"
 	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/sim"
@@ -39,8 +41,20 @@ func sixRuns(more ...string) []string {
 	return append(args, more...)
 }
 
-// contents are the files of dir, and of directories in it, by name.
+// contents are the files of dir, and of directories in it, by name, apart from the record of what was written there.
 func contents(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	files := allContents(t, dir)
+	delete(files, outdir.RecordFile)
+	return files
+}
+
+// withoutRecord leaves the record of what was written out of a list of paths.
+func withoutRecord(paths []string) []string {
+	return slices.DeleteFunc(paths, func(path string) bool { return filepath.Base(path) == outdir.RecordFile })
+}
+
+func allContents(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	files := map[string]string{}
 	err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {

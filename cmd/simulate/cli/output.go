@@ -234,7 +234,7 @@ func (o *output) checkThresholds(results []*reports.Result) {
 
 // writeHTML writes the report of --html, if it was requested.
 func (o *output) writeHTML(s *spec.Spec, results []*reports.Result, pictures htmlreport.Pictures) error {
-	return o.files.writeHTML(func(w io.Writer) error {
+	return o.files.writeHTML(o.env, func(w io.Writer) error {
 		return htmlreport.WritePart(w, s, results, pictures, o.metrics.rank.by, o.part)
 	})
 }
@@ -242,7 +242,7 @@ func (o *output) writeHTML(s *spec.Spec, results []*reports.Result, pictures htm
 // writeFigures writes the charts of --figures, if they were requested.
 func (o *output) writeFigures(s *spec.Spec, results []*reports.Result) error {
 	kinds := o.files.charts
-	return o.files.writeFigures(func() ([]figures.File, error) {
+	return o.files.writeFigures(o.env, func() ([]figures.File, error) {
 		o.warnOfMissingGlyphs(results, kinds)
 		files, err := figures.RankedFiles(results, o.ranking(s), kinds...)
 		if err != nil {

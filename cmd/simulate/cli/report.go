@@ -94,7 +94,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	if err := cmp.Or(o.metrics.resolve(all), o.layout.record(experiment), o.layout.check(cmd.env, experiment, all)); err != nil {
 		return err
 	}
-	if err := o.files.prepare(); err != nil {
+	if err := o.files.prepare(o.env); err != nil {
 		return err
 	}
 	o.noteUnused(false)

@@ -38,8 +38,8 @@ func (f *reportFiles) defineCharts(c *cobra.Command) {
 
 // prepare creates the directory of the charts, and checks that the files can be written. Commands
 // call it before they simulate anything.
-func (f *reportFiles) prepare() error {
-	if err := checkWritable("html", f.html); err != nil {
+func (f *reportFiles) prepare(env *environment) error {
+	if err := env.checkWritable("html", f.html); err != nil {
 		return err
 	}
 	if f.figures == "" {
@@ -48,20 +48,20 @@ func (f *reportFiles) prepare() error {
 	if err := os.MkdirAll(f.figures, 0o777); err != nil {
 		return badf("figures: %w: want a writable directory", err)
 	}
-	return checkWritable("figures", filepath.Join(f.figures, "throughput.svg"))
+	return env.checkWritable("figures", filepath.Join(f.figures, "throughput.svg"))
 }
 
 // write writes the page and then the charts, as far as they were requested. Commands call it before they print,
 // because printing to a closed pipe, as with head(1), kills the process.
-func (f *reportFiles) write(page func(io.Writer) error, charts func() ([]figures.File, error)) error {
-	if err := f.writeHTML(page); err != nil {
+func (f *reportFiles) write(env *environment, page func(io.Writer) error, charts func() ([]figures.File, error)) error {
+	if err := f.writeHTML(env, page); err != nil {
 		return err
 	}
-	return f.writeFigures(charts)
+	return f.writeFigures(env, charts)
 }
 
 // writeHTML writes the page that render produces, if --html was given.
-func (f *reportFiles) writeHTML(render func(io.Writer) error) error {
+func (f *reportFiles) writeHTML(env *environment, render func(io.Writer) error) error {
 	if f.html == "" {
 		return nil
 	}
@@ -69,11 +69,11 @@ func (f *reportFiles) writeHTML(render func(io.Writer) error) error {
 	if err := render(&text); err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
-	return writeFile("html", f.html, text.String())
+	return env.writeFile("html", f.html, text.String())
 }
 
 // writeFigures writes the files that render returns, if --figures was given.
-func (f *reportFiles) writeFigures(render func() ([]figures.File, error)) error {
+func (f *reportFiles) writeFigures(env *environment, render func() ([]figures.File, error)) error {
 	if f.figures == "" {
 		return nil
 	}
@@ -81,12 +81,16 @@ func (f *reportFiles) writeFigures(render func() ([]figures.File, error)) error 
 	if err != nil {
 		return fmt.Errorf("figures: %w", err)
 	}
+	texts := map[string]string{}
+	var names []string
 	for _, file := range files {
-		if err := writeFile("figures", filepath.Join(f.figures, file.Name), file.Text); err != nil {
-			return err
-		}
-		f.written = append(f.written, file.Name)
+		texts[file.Name] = file.Text
+		names = append(names, file.Name)
 	}
+	if err := env.writeFiles("figures", f.figures, texts); err != nil {
+		return err
+	}
+	f.written = names
 	return nil
 }
 

@@ -134,7 +134,7 @@ func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *file
 	if err != nil {
 		return badf("%s: cannot read this result of %s: %w", path, reader.kind.Command(), err)
 	}
-	if err := o.files.prepare(); err != nil {
+	if err := o.files.prepare(o.env); err != nil {
 		return err
 	}
 	return r.show(cmd.env, o.format, &o.files)

@@ -145,11 +145,8 @@ const (
 // newSweep checks the outputs, and returns the sweep of s, which the caller must close. all holds every run of s,
 // including those that --part does not select.
 func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, kind sweepKind) (*sweep, error) {
-	if err := checkOutputSettings(s); err != nil {
+	if err := cmd.env.checkRunFiles(s, all, cmd.trace); err != nil {
 		return nil, err
-	}
-	if err := s.CheckFiles(all); err != nil {
-		return nil, bad(err)
 	}
 	if cmd.wall && hasPeaks(all) {
 		return nil, peakConflict("wall")
@@ -204,12 +201,12 @@ func (cmd *runCommand) prepareFiles(runs []spec.Run) error {
 	flagOf := map[string]string{} // by path
 	for _, f := range []struct {
 		flag, path string
-		checked    bool // Spec.CheckFiles or reportFiles.prepare checks that it is writable.
+		checked    bool // checkRunFiles or reportFiles.prepare checks that it is writable.
 	}{
 		{"history", historyFileOf(runs), true},
 		{"html", cmd.output.files.html, true},
 		{"svg", cmd.svg, false},
-		{"trace", cmd.trace, false},
+		{"trace", cmd.trace, true},
 	} {
 		if f.path == "" {
 			continue
@@ -221,11 +218,11 @@ func (cmd *runCommand) prepareFiles(runs []spec.Run) error {
 		if f.checked {
 			continue
 		}
-		if err := checkWritable(f.flag, f.path); err != nil {
+		if err := cmd.env.checkWritable(f.flag, f.path); err != nil {
 			return err
 		}
 	}
-	return cmd.output.files.prepare()
+	return cmd.output.files.prepare(cmd.env)
 }
 
 func hasPeaks(runs []spec.Run) bool {

@@ -117,11 +117,11 @@ func (cmd *scheduleCommand) run(c *cobra.Command, args []string) error {
 	if err != nil {
 		return cmd.suggestFile(err)
 	}
-	if err := prepareDiagrams(cmd.request.Diagrams); err != nil {
+	if err := prepareDiagrams(cmd.env, cmd.request.Diagrams); err != nil {
 		return err
 	}
 	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
-	filesErr := writeDiagrams(answer)
+	filesErr := writeDiagrams(cmd.env, answer)
 	if !cmd.request.JSON {
 		cmd.env.show(render.Text(answer))
 	} else if err := cmd.env.showJSON("schedule", render.JSON(answer)); err != nil {

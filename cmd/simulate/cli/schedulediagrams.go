@@ -55,9 +55,9 @@ func checkDiagramFiles(d course.Diagrams) error {
 }
 
 // prepareDiagrams creates the directory, and checks that the files can be written without changing them.
-func prepareDiagrams(d course.Diagrams) error {
+func prepareDiagrams(env *environment, d course.Diagrams) error {
 	for _, f := range diagramFiles(d) {
-		if err := checkWritable(f.flag, f.path); err != nil {
+		if err := env.checkWritable(f.flag, f.path); err != nil {
 			return err
 		}
 	}
@@ -67,20 +67,21 @@ func prepareDiagrams(d course.Diagrams) error {
 	if err := os.MkdirAll(d.Directory, 0o777); err != nil {
 		return badf("svg: %w", err)
 	}
-	return checkWritable("svg", filepath.Join(d.Directory, "timeline.svg"))
+	return env.checkWritable("svg", filepath.Join(d.Directory, "timeline.svg"))
 }
 
 // writeDiagrams writes the diagrams that the answer's request has asked for.
-func writeDiagrams(a *course.Answer) error {
+func writeDiagrams(env *environment, a *course.Answer) error {
 	if dir := a.Request.Diagrams.Directory; dir != "" {
+		files := map[string]string{}
 		for _, d := range render.Diagrams(a) {
-			err := writeFile("svg", filepath.Join(dir, d.Name+".svg"), d.SVG())
-			if err == nil && d.DOT != nil {
-				err = writeFile("svg", filepath.Join(dir, d.Name+".dot"), d.DOT())
+			files[d.Name+".svg"] = d.SVG()
+			if d.DOT != nil {
+				files[d.Name+".dot"] = d.DOT()
 			}
-			if err != nil {
-				return err
-			}
+		}
+		if err := env.writeFiles("svg", dir, files); err != nil {
+			return err
 		}
 	}
 	for _, f := range diagramFiles(a.Request.Diagrams) {
@@ -92,7 +93,7 @@ func writeDiagrams(a *course.Answer) error {
 		if filepath.Ext(f.path) == ".dot" {
 			draw = d.DOT
 		}
-		if err := writeFile(f.flag, f.path, draw()); err != nil {
+		if err := env.writeFile(f.flag, f.path, draw()); err != nil {
 			return err
 		}
 	}

@@ -54,7 +54,7 @@ func (r *searchResult) show(env *environment, format outputFormat, files *report
 		env.withhold()
 	}
 	defer files.list(env, format)
-	filesErr := files.write(r.page, r.charts)
+	filesErr := files.write(env, r.page, r.charts)
 	if format != formatJSON {
 		env.show(r.text(env, format == formatTable))
 	} else if err := env.printJSON(r.json); err != nil {
@@ -147,7 +147,7 @@ func (cmd *searchCommand) execute(ctx context.Context, p *searchPlan) error {
 	for _, text := range p.notes {
 		cmd.env.note(text)
 	}
-	if err := cmd.files.prepare(); err != nil {
+	if err := cmd.files.prepare(cmd.env); err != nil {
 		return err
 	}
 	stored, err := p.storeIn(cmd.env, cmd.out, &cmd.settings)

@@ -3,14 +3,11 @@ package cli
 import (
 	"context"
 	"fmt"
-	"maps"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
-	"slices"
 	"sync"
 	"time"
 
@@ -137,7 +134,7 @@ func noWorkersNote(canConfine bool, extensions []registry.Extension) string {
 		"opening your files there: use run --html FILE for a report with timelines, or build and serve under WSL"
 }
 
-// writeSite implements --out. It writes index.html last, because that file refers to the others.
+// writeSite implements --out.
 func (cmd *serveCommand) writeSite(ctx context.Context) error {
 	if err := os.MkdirAll(cmd.out, 0o777); err != nil {
 		return badf("out: %w", err)
@@ -146,20 +143,7 @@ func (cmd *serveCommand) writeSite(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return name == "index.html" })
-	size := 0
-	for _, name := range append(names, "index.html") {
-		path := filepath.Join(cmd.out, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-			return badf("out: %w", err)
-		}
-		if err := writeFile("out", path, string(files[name])); err != nil {
-			return err
-		}
-		size += len(files[name])
-	}
-	fmt.Fprintf(cmd.env.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", cmd.out, len(files), float64(size)/1e6)
-	return nil
+	return saveSite(cmd.env, cmd.out, files)
 }
 
 // serve serves the web UI until the command is interrupted, which is not an error.

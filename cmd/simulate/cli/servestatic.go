@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"sync"
 	"time"
 
 	"interleave/cmd/internal/site"
+	"interleave/internal/base/outdir"
 )
 
 // staticSite serves the static web UI, which it builds at most once, for its first visitor. Until then, it serves
@@ -71,4 +73,24 @@ func (s *staticSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		_, _ = io.WriteString(w, buildingPage) // It fails only if the client has gone.
 	}
+}
+
+// saveSite writes the static web UI to a directory. index.html comes last, because it refers to the other files.
+func saveSite(env *environment, dir string, files map[string][]byte) error {
+	const index = "index.html"
+	others, size := map[string]string{}, 0
+	for name, text := range files { // order: into a map
+		others[name] = string(text)
+		size += len(text)
+	}
+	delete(others, index)
+	d := outdir.Open(dir, env.err)
+	defer d.Close()
+	for _, batch := range []map[string]string{others, {index: string(files[index])}} {
+		if err := d.Write(batch); err != nil {
+			return withFlag("out", err)
+		}
+	}
+	fmt.Fprintf(env.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", dir, len(files), float64(size)/1e6)
+	return nil
 }

@@ -148,7 +148,7 @@ func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, exper
 		if pictures.Clients == nil {
 			return errors.New("svg: nothing to draw: the run ended during warm-up")
 		}
-		if err := writeFile("svg", s.svg, pictures.Clients.File()); err != nil {
+		if err := s.env.writeFile("svg", s.svg, pictures.Clients.File()); err != nil {
 			return err
 		}
 	}
@@ -161,7 +161,7 @@ func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, exper
 	if err := s.output.writeFigures(s.spec, results); err != nil || !experiment {
 		return err
 	}
-	s.written, err = writeExperiment(s.executor.store.Dir, func() (map[string]string, error) { return outfiles.Sweep(s.spec, results, pictures) })
+	s.written, err = writeExperiment(s.env, s.executor.store.Dir, func() (map[string]string, error) { return outfiles.Sweep(s.spec, results, pictures) })
 	return err
 }
 

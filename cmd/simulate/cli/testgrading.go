@@ -72,6 +72,9 @@ func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 	if class.Submissions, err = cmd.findSubmissions(arg, isClass); err != nil {
 		return err
 	}
+	if isClass {
+		class.Folder = arg
+	}
 	if class.Dir != "" {
 		if class.Build, err = buildID(); err != nil {
 			return err

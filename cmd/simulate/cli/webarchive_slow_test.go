@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"interleave/cmd/internal/webexperiment"
+	"interleave/internal/base/outdir"
 	"interleave/sim"
 	"interleave/sim/pool/store"
 )
@@ -73,7 +74,7 @@ func TestWebArchiveIsAnOutDirectory(t *testing.T) {
 				}
 			}
 			err := fs.WalkDir(os.DirFS(want), ".", func(name string, d fs.DirEntry, err error) error {
-				if err != nil || d.IsDir() {
+				if err != nil || d.IsDir() || name == outdir.RecordFile {
 					return err
 				}
 				x, errX := os.ReadFile(filepath.Join(got, name))

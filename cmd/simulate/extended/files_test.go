@@ -271,6 +271,21 @@ func TestStoredRunsBelongToTheirCode(t *testing.T) {
 	}
 }
 
+func TestSourcesAreNeverReplaced(t *testing.T) {
+	p := withStarter(t)
+	const run = "run --protocol ./mine.py" + brief
+	p.write("s.yaml", "history: mine.py\n")
+	p.run(2, words(run+" --history mine.py"), "mine.py is also an input")
+	p.run(2, words(run+" --spec s.yaml"), "mine.py is also an input")
+	p.run(0, words(run+" --protocol occ --out out"))
+	p.edit("out/protocols/mine/mine.py", "from interleave", "# my notes\nfrom interleave")
+	p.write("out/figures/captions.txt", "my captions")
+	p.run(0, words(run+" --protocol occ --out out"), "moved your")
+	p.wantFile("out/previous/edited/protocols/mine/mine.py", "# my notes")
+	p.wantFile("out/previous/edited/figures/captions.txt", "my captions")
+	p.run(0, words("verify out --protocol ./mine.py"), "identical contents")
+}
+
 func TestDataExecutesNothing(t *testing.T) {
 	p := withStarter(t, "from interleave", "open('executed', 'w').close()\nfrom interleave")
 	link := strings.TrimSpace(p.run(0, words("run --protocol ./mine.py --print-link"+brief)))

@@ -38,7 +38,7 @@ const partEnding = ".simulate-part"
 
 // PartName is where the file name is written before it is complete.
 func PartName(name, part string) string {
-	name = behindLinks(name)
+	name = BehindLinks(name)
 	return filepath.Join(filepath.Dir(name), "."+filepath.Base(name)+"-"+part+partEnding)
 }
 
@@ -57,8 +57,8 @@ func RemoveAbandoned(dir string) {
 	}
 }
 
-// behindLinks is the file that name stands for: a link stays one when that is replaced.
-func behindLinks(name string) string {
+// BehindLinks is the file that name stands for: a link stays one when that is replaced.
+func BehindLinks(name string) string {
 	if target, err := filepath.EvalSymlinks(name); err == nil {
 		return target
 	}
@@ -171,12 +171,15 @@ func (n *File) named(err error) error {
 	return err
 }
 
+// Flush writes what is buffered.
+func (n *File) Flush() error { return n.w.Flush() }
+
 // Commit gives the complete file its name.
 func (n *File) Commit() error {
 	if err := cmp.Or(n.w.Flush(), n.named(n.f.Close())); err != nil {
 		return err
 	}
-	if err := Rename(n.f.Name(), behindLinks(n.name)); err != nil {
+	if err := Rename(n.f.Name(), BehindLinks(n.name)); err != nil {
 		return WithAdvice(n.named(err), "move that file away, and repeat the command")
 	}
 	n.release()

@@ -17,23 +17,23 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 )
 
 // PreviousDir is the subdirectory of --out that receives what a command would otherwise replace.
 // It has a directory per build, which report, compare and verify read like any other.
-const PreviousDir = "previous"
+const PreviousDir = outdir.Previous
 
-// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them,
-// and reports whether there were any.
-func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
+// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them.
+func (s *Sweep) archiveOtherBuilds(build string) error {
 	dir := s.Dir
-	held := atomicfile.Lock(dir)
-	defer held.Close()
+	d := outdir.Open(dir, s.Log)
+	defer d.Close()
 	_, names, err := SplitRuns(dir, nil)
 	if err != nil {
-		return false, err
+		return err
 	}
 	runs := map[string][]string{}
 	for _, name := range names {
@@ -43,13 +43,13 @@ func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
 	}
 	for _, by := range slices.Sorted(maps.Keys(runs)) {
 		// Runs move last, so the next command completes an interrupted move.
-		to, err := archive(dir, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
+		to, err := archive(d, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
 		if err != nil {
-			return false, exit.Badf("out: cannot preserve the runs of another build: %w", atomicfile.WithAdvice(err, "want another directory, or simulate report "+shell.Portable(dir)))
+			return exit.Badf("out: cannot preserve the runs of another build: %w", atomicfile.WithAdvice(err, "want another directory, or simulate report "+shell.Portable(dir)))
 		}
 		fmt.Fprintf(s.Log, "simulate: note: moved %s of another build to %s\n", units.Plural(len(runs[by]), "run"), to)
 	}
-	return len(runs) > 0, nil
+	return nil
 }
 
 // archiveUnpooled makes way for a sweep that has gained enough seeds to pool them: it moves the stored runs that the
@@ -65,13 +65,13 @@ func (s *Sweep) archiveUnpooled(build string) error {
 	if len(superseded) == 0 {
 		return nil
 	}
-	held := atomicfile.Lock(s.Dir)
-	defer held.Close()
+	d := outdir.Open(s.Dir, s.Log)
+	defer d.Close()
 	_, others, err := SplitRuns(s.Dir, s.Runs)
 	if err != nil || len(others) == 0 || slices.ContainsFunc(others, func(name string) bool { return !superseded[name] }) {
 		return err
 	}
-	to, err := archive(s.Dir, ArchiveName(build), append(derivedFiles(s.Dir), others...))
+	to, err := archive(d, ArchiveName(build), append(derivedFiles(s.Dir), others...))
 	if err != nil {
 		return exit.Badf("out: cannot preserve the stored runs: %w", atomicfile.WithAdvice(err, "want another directory, or --run-length single"))
 	}
@@ -115,10 +115,7 @@ func derivedFiles(dir string) []string {
 }
 
 // Exists reports whether dir has an entry of that name.
-func Exists(dir, name string) bool {
-	_, err := os.Lstat(filepath.Join(dir, name))
-	return err == nil
-}
+func Exists(dir, name string) bool { return outdir.Exists(dir, name) }
 
 var leadingVersion = regexp.MustCompile(`^\d{1,9}\.\d{1,9}\.\d{1,9}`)
 
@@ -144,56 +141,30 @@ func ArchiveName(build string) string {
 	return strings.TrimPrefix(fmt.Sprintf("%s-%x", ReleaseOf(build), sum[:4]), "-")
 }
 
-// archive moves files of dir into a directory where they replace nothing, and returns it. The spec
-// is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
-func archive(dir, label string, names []string) (string, error) {
-	if err := atomicfile.CheckClosed(dir, names...); err != nil {
+// archive moves files to a subdirectory of PreviousDir, and returns it. The spec is copied instead, since other commands
+// may be reading it.
+func archive(d *outdir.Dir, label string, names []string) (string, error) {
+	spec, err := ReadBytes(filepath.Join(d.Path, SpecFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return d.Archive(label, names, nil)
+	} else if err != nil {
 		return "", err
 	}
-	spec, err := ReadBytes(filepath.Join(dir, SpecFile))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return "", err
-	}
-	taken := func(to string) bool {
-		other, err := ReadBytes(filepath.Join(to, SpecFile))
-		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return Exists(to, name) })
-	}
-	base := filepath.Join(dir, PreviousDir, label)
-	to := base
-	for n := 2; taken(to); n++ {
-		to = fmt.Sprint(base, "-", n)
-	}
-	for _, name := range append([]string{SpecFile}, names...) { // names is empty if only the spec was edited
-		if err := os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o777); err != nil {
-			return "", err
-		}
-	}
-	if spec != nil {
-		if err := atomicfile.Write(filepath.Join(to, SpecFile), atomicfile.OwnPart, string(spec)); err != nil {
-			return "", err
-		}
-	}
-	for _, name := range names {
-		// On a file system without locks, another part may have moved the file.
-		if err := atomicfile.Rename(filepath.Join(dir, name), filepath.Join(to, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return "", err
-		}
-	}
-	return to, nil
+	return d.Archive(label, names, map[string][]byte{SpecFile: spec})
 }
 
 // writeRunFile writes a run file. A different file of that name is archived first: it is
 // damaged, or another build has written it since this command began.
 func writeRunFile(path, build, part string, text []byte) error {
 	dir, name := filepath.Dir(path), filepath.Base(path)
-	held := atomicfile.Lock(dir)
-	defer held.Close()
+	d := outdir.Open(dir, nil)
+	defer d.Close()
 	if old, err := ReadText(path); !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(old, text) {
 		by := BuildIn(old)
 		if by == build {
 			by = ""
 		}
-		if _, err := archive(dir, ArchiveName(by), []string{name}); err != nil {
+		if _, err := archive(d, ArchiveName(by), []string{name}); err != nil {
 			return err
 		}
 	}

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +13,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 )
 
 // Kind names the files that one kind of search stores beside its runs. The names of different kinds differ, so a
@@ -74,16 +74,13 @@ func (a *Artifact) begin() error {
 	if a.hasRequest(a.PendingFile()) || a.hasRequest(a.RequestFile()) && Exists(a.Dir, a.SumsFile()) {
 		return nil
 	}
-	if err := a.markPending(); err != nil {
+	if err := outdir.Write(a.Dir, a.Log, a.pending()); err != nil {
 		return exit.Badf("out: %w", atomicfile.WithAdvice(err, "want a writable directory"))
 	}
 	return nil
 }
 
-func (a *Artifact) markPending() error {
-	atomicfile.RemoveAbandoned(a.Dir)
-	return atomicfile.Write(filepath.Join(a.Dir, a.PendingFile()), atomicfile.OwnPart, a.Request)
-}
+func (a *Artifact) pending() map[string]string { return map[string]string{a.PendingFile(): a.Request} }
 
 func (a *Artifact) hasRequest(name string) bool {
 	text, err := ReadBytes(filepath.Join(a.Dir, name))
@@ -93,8 +90,8 @@ func (a *Artifact) hasRequest(name string) bool {
 // Finish writes the request, the files that are derived from the results, by name, and the checksums. It writes
 // nothing if the directory has them all.
 func (a *Artifact) Finish(derived map[string]string) error {
-	held := atomicfile.Lock(a.Dir)
-	defer held.Close()
+	d := outdir.Open(a.Dir, a.Log)
+	defer d.Close()
 	sums, err := a.checksumsOfRuns()
 	if err != nil {
 		return err
@@ -105,14 +102,14 @@ func (a *Artifact) Finish(derived map[string]string) error {
 		return err
 	}
 	if changed != nil {
-		if err := a.replace(files, changed); err != nil {
+		if err := a.replace(d, files); err != nil {
 			return err
 		}
 	}
 	if !Exists(a.Dir, a.PendingFile()) {
 		return nil
 	}
-	return atomicfile.Remove(filepath.Join(a.Dir, a.PendingFile()))
+	return d.Remove(a.PendingFile())
 }
 
 // checksumsOfRuns lists every run of the directory, including those that only an earlier search has used.
@@ -132,32 +129,19 @@ func (a *Artifact) checksumsOfRuns() (string, error) {
 	return sums.String(), err
 }
 
-// replace writes the files, of which changed names those that the directory lacks. It first preserves the files of
-// another search, and those that the user wrote or edited. REQUIRES: the lock of the directory.
-func (a *Artifact) replace(files map[string]string, changed []string) error {
-	if err := a.markPending(); err != nil {
+// replace writes the files. It first preserves those of another search.
+func (a *Artifact) replace(d *outdir.Dir, files map[string]string) error {
+	if err := d.Write(a.pending()); err != nil {
 		return err
 	}
 	if Exists(a.Dir, a.SumsFile()) && !a.hasRequest(a.RequestFile()) {
-		to, err := archive(a.Dir, a.Name, a.derivedFiles(a.Dir))
+		to, err := archive(d, a.Name, a.derivedFiles(a.Dir))
 		if err != nil {
 			return exit.Badf("cannot preserve the earlier search: %w", atomicfile.WithAdvice(err, "want another directory"))
 		}
 		fmt.Fprintf(a.Log, "simulate: note: moved the files of an earlier search to %s, and kept its runs\n", to)
 	}
-	sums, _ := ReadText(filepath.Join(a.Dir, a.SumsFile())) // an unfinished directory has none
-	edited := slices.DeleteFunc(changed, func(name string) bool {
-		text, err := ReadBytes(filepath.Join(a.Dir, name))
-		return err != nil || len(text) == 0 || name == a.SumsFile() || strings.Contains(string(sums), fmt.Sprintf("%x  %s\n", sha256.Sum256(text), name))
-	})
-	if len(edited) > 0 {
-		to, err := archive(a.Dir, "edited", edited)
-		if err != nil {
-			return exit.Badf("cannot preserve %s: %w", strings.Join(edited, ", "), atomicfile.WithAdvice(err, "want another directory"))
-		}
-		fmt.Fprintf(a.Log, "simulate: note: backed up your %s to %s before overwriting\n", strings.Join(edited, ", "), to)
-	}
-	return replaceAll(a.Dir, a.SumsFile(), files)
+	return replaceAll(d, a.SumsFile(), files)
 }
 
 // derivedFiles lists the files of a finished search that dir has, except its runs. The checksums come last.

@@ -29,7 +29,7 @@ func TestSearchReplacesAnEarlierOneWhenItFinishes(t *testing.T) {
 	wantFiles(t, dir, ".", "RUN tuning-request.json tuning-unfinished.json tuning.json tuning.sha256")
 	write(t, dir, "best.yaml", "mine", "empty", "")
 	must(t, a.Finish(map[string]string{"best.yaml": "best", "empty": "filled"}))
-	wantNote(t, a.Log, "backed up your best.yaml to")
+	wantNote(t, a.Log, "moved your best.yaml to")
 	wantFiles(t, dir, ".", "RUN best.yaml empty tuning-request.json tuning.sha256")
 	wantFiles(t, dir, PreviousDir, "edited/best.yaml tuning/tuning-request.json tuning/tuning.json tuning/tuning.sha256")
 }

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/sim/pool/seeds"
@@ -56,8 +57,8 @@ func (s *Sweep) Settle(chosen []spec.Run) error {
 	if s.Dir == "" {
 		return nil
 	}
-	held := atomicfile.Lock(s.Dir)
-	defer held.Close()
+	d := outdir.Open(s.Dir, s.Log)
+	defer d.Close()
 	if text, err := ReadText(filepath.Join(s.Dir, SpecFile)); err != nil || string(text) != s.Spec.YAML() {
 		return nil
 	}
@@ -70,7 +71,7 @@ func (s *Sweep) Settle(chosen []spec.Run) error {
 	if err != nil || len(unused) == 0 {
 		return err
 	}
-	to, err := archive(s.Dir, ArchiveName(BuildOf(filepath.Join(s.Dir, unused[0]))), unused)
+	to, err := archive(d, ArchiveName(BuildOf(filepath.Join(s.Dir, unused[0]))), unused)
 	if err != nil {
 		return exit.Badf("out: cannot preserve the stored runs: %w", atomicfile.WithAdvice(err, "want another directory"))
 	}

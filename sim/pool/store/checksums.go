@@ -1,19 +1,19 @@
 package store
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 )
 
 // Checksums writes the SHA-256 of files as sha256sum does.
@@ -33,10 +33,10 @@ func ParseChecksum(line string) (sum, name string, ok bool) {
 
 // ReplaceAll makes files those of dir, unless they are. No file there ever contradicts the checksums:
 // they are removed before the first write and written last, and one command does this at a time.
-func ReplaceAll(dir string, files map[string]string) error {
-	held := atomicfile.Lock(dir)
-	defer held.Close() // nil is none, which is no fault
-	return replaceAll(dir, SumsFile, files)
+func ReplaceAll(dir string, log io.Writer, files map[string]string) error {
+	d := outdir.Open(dir, log)
+	defer d.Close()
+	return replaceAll(d, SumsFile, files)
 }
 
 // changedFiles returns the sorted names of the files that dir lacks, or has with other contents.
@@ -54,64 +54,38 @@ func changedFiles(dir string, files map[string]string) (changed []string, _ erro
 	return changed, nil
 }
 
-// replaceAll is ReplaceAll for the checksums in sumsFile. REQUIRES: the lock of dir.
-func replaceAll(dir, sumsFile string, files map[string]string) error {
-	changed, err := changedFiles(dir, files)
+// replaceAll is ReplaceAll for the checksums in sumsFile.
+func replaceAll(d *outdir.Dir, sumsFile string, files map[string]string) error {
+	changed, err := changedFiles(d.Path, files)
 	if err != nil || changed == nil {
 		return err
 	}
-	if err := removeChecksums(dir, sumsFile, files); err != nil {
+	if err := removeChecksums(d, sumsFile, files); err != nil {
 		return err
 	}
-	// A file that cannot be replaced must not keep the others stale, because commands read some without the checksums.
-	for _, name := range changed {
-		if name != sumsFile {
-			err = cmp.Or(err, writeIn(dir, name, files[name]))
-		}
-	}
-	if err != nil {
+	others := maps.Clone(files)
+	maps.DeleteFunc(others, func(name, _ string) bool { return name == sumsFile || !slices.Contains(changed, name) })
+	if err := d.Write(others); err != nil {
 		return err
 	}
-	return writeIn(dir, sumsFile, files[sumsFile])
+	return d.Write(map[string]string{sumsFile: files[sumsFile]})
 }
 
-func writeIn(dir, name, text string) error {
-	path := filepath.Join(dir, filepath.FromSlash(name))
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-		return err
-	}
-	atomicfile.RemoveAbandoned(filepath.Dir(path))
-	return atomicfile.Write(path, atomicfile.OwnPart, text)
-}
-
-// removeChecksums removes the checksums of dir, and the unedited figures that they list and keep
-// does not. The names of figures depend on the sweep, so they would be left beside the new ones.
-// REQUIRES: the lock of dir.
-func removeChecksums(dir, sumsFile string, keep map[string]string) error {
-	sums, _ := ReadText(filepath.Join(dir, sumsFile)) // an unfinished directory has none
+// removeChecksums removes the checksums, and the figures that they list and keep does not. The names of figures
+// depend on the sweep, so they would be left beside the new ones.
+func removeChecksums(d *outdir.Dir, sumsFile string, keep map[string]string) error {
+	sums, _ := ReadText(filepath.Join(d.Path, sumsFile)) // an unfinished directory has none
 	var stale []string
 	for line := range strings.Lines(string(sums)) {
-		sum, name, ok := ParseChecksum(line)
-		if _, kept := keep[name]; !ok || kept || filepath.Dir(name) != FiguresDir {
-			continue
-		}
-		text, err := ReadBytes(filepath.Join(dir, name))
-		if errors.Is(err, atomicfile.ErrBlocked) {
-			return err
-		}
-		if err == nil && fmt.Sprintf("%x", sha256.Sum256(text)) == sum {
+		_, name, ok := ParseChecksum(line)
+		if _, kept := keep[name]; ok && !kept && filepath.Dir(name) == FiguresDir {
 			stale = append(stale, name)
 		}
 	}
 	// The checksums go last, because the next command needs them to find a figure that this one cannot remove.
 	stale = append(stale, sumsFile)
-	if err := atomicfile.CheckClosed(dir, stale...); err != nil {
+	if err := atomicfile.CheckClosed(d.Path, stale...); err != nil {
 		return err
 	}
-	for _, name := range stale {
-		if err := atomicfile.Remove(filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return d.Remove(stale...)
 }

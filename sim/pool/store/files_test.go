@@ -85,19 +85,20 @@ func TestChecksumsNameOnlyLocalFiles(t *testing.T) {
 
 func TestReplaceAllRemovesOnlyStaleFigures(t *testing.T) {
 	dir := t.TempDir()
-	must(t, ReplaceAll(dir, withSums(map[string]string{"data": "", "figures/edited": "e", "figures/kept": "k", "figures/stale": "s", "figures/stale2": "s"})))
+	must(t, ReplaceAll(dir, nil, withSums(map[string]string{"data": "", "figures/edited": "e", "figures/kept": "k", "figures/stale": "s", "figures/stale2": "s"})))
 	write(t, dir, "figures/edited", "mine")
 	files := withSums(map[string]string{"figures/kept": "k"})
-	must(t, ReplaceAll(dir, files))
-	wantFiles(t, dir, ".", "SHA256SUMS data figures/edited figures/kept")
+	must(t, ReplaceAll(dir, nil, files))
+	wantFiles(t, dir, ".", "SHA256SUMS data figures/kept")
+	wantFiles(t, dir, PreviousDir, "edited/figures/edited")
 
 	sums, past := filepath.Join(dir, SumsFile), time.Unix(1e9, 0)
 	must(t, os.Chtimes(sums, past, past))
-	must(t, ReplaceAll(dir, files))
+	must(t, ReplaceAll(dir, nil, files))
 	if info, err := os.Stat(sums); err != nil || !info.ModTime().Equal(past) {
 		t.Errorf("unchanged files were written again (%v)", err)
 	}
-	wantError(t, ReplaceAll(dir, withSums(map[string]string{"figures": ""})), "not a regular file")
+	wantError(t, ReplaceAll(dir, nil, withSums(map[string]string{"figures": ""})), "not a regular file")
 }
 
 // TestChecksumsFitOrAreNotThere: a command that ends while it replaces the files of an
@@ -109,7 +110,7 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 		f[SumsFile] = Checksums(f)
 		return f
 	}
-	if err := ReplaceAll(dir, files("old")); err != nil {
+	if err := ReplaceAll(dir, nil, files("old")); err != nil {
 		t.Fatal(err)
 	}
 	figures := filepath.Join(dir, "figures")
@@ -124,14 +125,14 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 	if err := block(); err != nil {
 		t.Fatal(err)
 	}
-	if err := ReplaceAll(dir, files("new")); err == nil {
+	if err := ReplaceAll(dir, nil, files("new")); err == nil {
 		t.Fatal("a figure was written without its directory")
 	}
 	if err := os.Remove(figures); err != nil {
 		t.Fatal(err)
 	}
 	wantFiles(t, dir, ".", "data.csv")
-	if err := ReplaceAll(dir, files("new")); err != nil {
+	if err := ReplaceAll(dir, nil, files("new")); err != nil {
 		t.Fatal(err)
 	}
 	for name, text := range files("new") {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/outdir"
 	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -59,7 +60,7 @@ func write(t *testing.T, dir string, files ...string) {
 	}
 }
 
-// wantFiles compares the files below dir/sub with a list, in which RUN stands for a run file. It leaves out archives.
+// wantFiles compares the files below dir/sub with a list, in which RUN stands for a run file. It leaves out archives and the record.
 func wantFiles(t *testing.T, dir, sub, want string) {
 	t.Helper()
 	var got []string
@@ -70,7 +71,7 @@ func wantFiles(t *testing.T, dir, sub, want string) {
 			return fs.SkipDir
 		case strings.HasSuffix(name, RunSuffix):
 			got = append(got, "RUN")
-		case !d.IsDir():
+		case !d.IsDir() && name != outdir.RecordFile:
 			got = append(got, name)
 		}
 		return err
@@ -124,7 +125,7 @@ func finished(t *testing.T, settings string) *Sweep {
 	t.Helper()
 	s := newSweep(t, t.TempDir(), settings)
 	execute(t, s, build, len(s.Runs))
-	must(t, ReplaceAll(s.Dir, withSums(map[string]string{SpecFile: s.Spec.YAML(), DataFile: "data", "figures/a.svg": "a"})))
+	must(t, ReplaceAll(s.Dir, nil, withSums(map[string]string{SpecFile: s.Spec.YAML(), DataFile: "data", "figures/a.svg": "a"})))
 	wantNote(t, s.Log, "")
 	return s
 }

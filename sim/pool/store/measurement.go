@@ -14,6 +14,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 )
@@ -98,14 +99,14 @@ func (m *Measurement) preserveOrphans() error {
 	if err == nil && !slices.ContainsFunc(listed, func(r *result.Result) bool { return !kept[r.Digest] }) {
 		return nil
 	}
-	held := atomicfile.Lock(m.Dir)
-	defer held.Close()
-	to, err := archive(m.Dir, "replaced", []string{ResultsFile})
+	d := outdir.Open(m.Dir, m.Log)
+	defer d.Close()
+	to, err := archive(d, "replaced", []string{ResultsFile})
 	if err != nil {
 		return exit.Badf("out: cannot preserve %s: %w", ResultsFile, atomicfile.WithAdvice(err, "want another directory"))
 	}
 	fmt.Fprintf(m.Log, "simulate: note: backed up %s to %s, because it has measurements without an intact run file\n", ResultsFile, to)
-	return atomicfile.Write(name, atomicfile.OwnPart, string(text)) // The directory stays readable if the command fails.
+	return d.Write(map[string]string{ResultsFile: string(text)}) // The directory stays readable if the command fails.
 }
 
 // Missing returns the indexes of the runs without a result.

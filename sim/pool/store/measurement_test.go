@@ -31,7 +31,7 @@ func measureNext(t *testing.T, m *Measurement, fit string) string {
 	must(t, m.Add(i, fit, predicted, measured))
 	text, err := json.Marshal(result.File{Runs: m.Results()})
 	must(t, err)
-	must(t, ReplaceAll(m.Dir, withSums(map[string]string{SpecFile: m.Spec.YAML(), ResultsFile: string(text) + "\n", CalibratedFile: fit})))
+	must(t, ReplaceAll(m.Dir, nil, withSums(map[string]string{SpecFile: m.Spec.YAML(), ResultsFile: string(text) + "\n", CalibratedFile: fit})))
 	return fit
 }
 

@@ -20,6 +20,7 @@ func TestOpenFileLeavesASweepIntact(t *testing.T) {
 	wantFiles(t, s.Dir, ".", "RUN SHA256SUMS data.csv figures/a.svg spec.yaml")
 	write(t, s.Dir, DataFile, "saved on closing")
 	execute(t, s, build, 1)
+	must(t, ReplaceAll(s.Dir, nil, withSums(map[string]string{DataFile: "data"})))
 	wantText(t, s.Dir, "previous/edited/"+DataFile, "saved on closing")
 }
 
@@ -31,7 +32,7 @@ func TestReplaceAllRecoversFromAnOpenFile(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		replace := func(text string) error {
-			return ReplaceAll(dir, withSums(map[string]string{"a": text, "figures/" + text: text}))
+			return ReplaceAll(dir, nil, withSums(map[string]string{"a": text, "figures/" + text: text}))
 		}
 		must(t, replace("old"))
 		platform.WantBlocked(t, filepath.Join(dir, name), func() error { return replace("new") })

@@ -47,6 +47,23 @@ func Save(path, build, part string, runs ...*result.Result) error {
 	return writeRunFile(path, build, part, text)
 }
 
+// RemoveRuns removes the intact run files of dir and of its probes, as far as it can. Other files stay.
+func RemoveRuns(dir string) {
+	probes := filepath.Join(dir, ProbesDir)
+	for _, dir := range []string{probes, dir} {
+		atomicfile.RemoveAbandoned(dir)
+		_, names, _ := SplitRuns(dir, nil)
+		for _, name := range names {
+			if text, _ := ReadText(filepath.Join(dir, name)); sealed(text) {
+				_ = atomicfile.Remove(filepath.Join(dir, name))
+			}
+		}
+	}
+	if info, err := os.Lstat(probes); err == nil && info.IsDir() {
+		_ = os.Remove(probes) // unless it has other files
+	}
+}
+
 // EncodeRun returns the text of a run file.
 func EncodeRun(build string, runs ...*result.Result) ([]byte, error) {
 	return encodeSealed(runFile{build, blankSum, result.FormatVersion, runs})

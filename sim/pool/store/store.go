@@ -4,8 +4,8 @@
 // A directory holds one experiment: a file per run, with a checksum and the build that produced
 // it, the spec, and the files derived from the results. A search has an Artifact in place of the spec, and
 // a Measurement also has its fit.
-// Nothing is overwritten: runs of other
-// builds, damaged files and files that the user edited move to a subdirectory. Several processes
+// Package outdir protects the files that the user wrote or edited. No run is overwritten: those of other
+// builds and damaged ones move to a subdirectory. Several processes
 // may use a directory at once, unless they would write different contents to the same files.
 package store
 
@@ -22,6 +22,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/runset"
@@ -140,14 +141,10 @@ func (s *Sweep) open(build string) error {
 	if s.Runs == nil && Exists(s.Dir, SpecFile) {
 		return nil // rejectForeignRuns refuses the search, and the comparison stays in place
 	}
-	moved, err := s.archiveOtherBuilds(build)
-	if err == nil && !moved && s.Runs != nil {
-		err = s.archiveUserFiles()
+	if err := s.archiveOtherBuilds(build); err != nil {
+		return err
 	}
-	if err == nil {
-		err = s.archiveUnpooled(build)
-	}
-	return err
+	return s.archiveUnpooled(build)
 }
 
 // claim fails if a running command writes another experiment to the directory. The stored runs cannot show that, because
@@ -218,8 +215,8 @@ func (s *Sweep) plan() error {
 	if s.Runs == nil || s.Variants { // what is carried out is not what the spec says
 		return nil
 	}
-	held := atomicfile.Lock(s.Dir) // see ReplaceAll
-	defer held.Close()
+	d := outdir.Open(s.Dir, s.Log)
+	defer d.Close()
 	name, text := filepath.Join(s.Dir, SpecFile), s.Spec.YAML()
 	if old, err := ReadText(name); err == nil && string(old) == text {
 		return nil
@@ -227,14 +224,16 @@ func (s *Sweep) plan() error {
 	if err := s.checkClosed(); err != nil {
 		return err
 	}
-	if err := removeChecksums(s.Dir, SumsFile, nil); err != nil {
+	if err := removeChecksums(d, SumsFile, nil); err != nil {
 		return exit.Badf("out: %w", err)
 	}
-	return atomicfile.Write(name, atomicfile.OwnPart, text)
+	if err := d.Write(map[string]string{SpecFile: text}); err != nil {
+		return exit.Badf("out: %w", err)
+	}
+	return nil
 }
 
-// checkClosed fails if a file that new runs would outdate is open in another program. The directory then keeps its
-// checksums, by which the next command recognizes any changes that the user saves before closing the file.
+// checkClosed fails if a file that new runs would outdate is open in another program.
 func (s *Sweep) checkClosed() error {
 	if err := atomicfile.CheckClosed(s.Dir, append(derivedFiles(s.Dir), SpecFile)...); err != nil {
 		return exit.Badf("out: %w", err)

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/outdir"
 	"interleave/reports/result"
 )
 
@@ -73,7 +73,9 @@ func TestArchiveHoldsOneSpec(t *testing.T) {
 	dir := t.TempDir()
 	for i, text := range []string{"one", "one", "other"} {
 		write(t, dir, SpecFile, text, fmt.Sprint(i), "")
-		_, err := archive(dir, "x", []string{fmt.Sprint(i), "already moved"})
+		d := outdir.Open(dir, nil)
+		_, err := archive(d, "x", []string{fmt.Sprint(i), "already moved"})
+		d.Close()
 		must(t, err)
 	}
 	wantFiles(t, dir, PreviousDir, "x-2/2 x-2/spec.yaml x/0 x/1 x/spec.yaml")
@@ -138,20 +140,26 @@ func TestModelOfRaftDoesNotStandInForTheLibrary(t *testing.T) {
 
 func TestEditedFilesAreBackedUp(t *testing.T) {
 	const edited = "# mine\nprotocol: occ\n"
-	for name, want := range map[string]string{DataFile: "data.csv spec.yaml", ReportFile: "report.html spec.yaml", SpecFile: "spec.yaml"} {
-		for _, s := range []*Sweep{finished(t, ""), newSweep(t, t.TempDir(), "")} {
-			write(t, s.Dir, SpecFile, s.Spec.YAML(), name, edited)
+	for _, name := range []string{DataFile, SpecFile, SumsFile, "figures/a.svg"} {
+		for _, dir := range []string{finished(t, "ops=1").Dir, t.TempDir()} {
+			write(t, dir, name, edited)
+			s := newSweep(t, dir, "ops=1,2")
 			must(t, resumeError(s))
-			wantNote(t, s.Log, "backed up your "+name+" to")
-			wantFiles(t, s.Dir, "previous/edited", want)
-			wantText(t, s.Dir, "previous/edited/"+name, edited)
+			must(t, ReplaceAll(dir, s.Log, withSums(map[string]string{SpecFile: s.Spec.YAML(), DataFile: "more", "figures/a.svg": "b"})))
+			wantNote(t, s.Log, "moved your "+name+" to")
+			wantFiles(t, dir, PreviousDir, "edited/"+name)
+			wantText(t, dir, "previous/edited/"+name, edited)
 		}
 	}
-	dir := t.TempDir()
-	write(t, dir, "figures/bars-1.svg", "", "figures/mine.svg", "", "data.csv/in a directory", "", SumsFile, "of other files")
-	if got, want := userFiles(dir, []string{"bars"}), []string{SumsFile, "figures/bars-1.svg"}; !slices.Equal(got, want) {
-		t.Errorf("would back up %v, want %v", got, want)
-	}
+}
+
+// An unfinished sweep has no checksums.
+func TestEditOfAnUnfinishedSweepIsBackedUp(t *testing.T) {
+	s := newSweep(t, finished(t, "ops=1").Dir, "ops=1,2")
+	execute(t, s, build, 1)
+	write(t, s.Dir, DataFile, "mine")
+	must(t, ReplaceAll(s.Dir, nil, withSums(map[string]string{DataFile: "more"})))
+	wantText(t, s.Dir, "previous/edited/"+DataFile, "mine")
 }
 
 func TestNothingIsReplacedWithoutAnArchive(t *testing.T) {
@@ -163,7 +171,8 @@ func TestNothingIsReplacedWithoutAnArchive(t *testing.T) {
 	wantError(t, Save(s.Path(&s.Runs[0]), build, atomicfile.OwnPart, &result.Result{}), PreviousDir)
 	execute(t, s, build, 0)
 	write(t, s.Dir, DataFile, "mine")
-	wantError(t, resumeError(s), "cannot preserve data.csv")
+	wantError(t, ReplaceAll(s.Dir, nil, withSums(map[string]string{DataFile: "data"})), "cannot preserve data.csv")
+	wantText(t, s.Dir, DataFile, "mine")
 	wantError(t, resumeError(newSweep(t, filepath.Join(s.Dir, DataFile), "")), "want a writable directory")
 }
 
