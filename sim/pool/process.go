@@ -10,11 +10,9 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 
 	"interleave/internal/base/exit"
-	"interleave/internal/base/protofile"
 )
 
 // A Process is a copy of this executable that runs WorkerCommand. It receives JSON on its standard input, answers with
@@ -46,10 +44,10 @@ func StartProcess(environment []string, args ...string) (*Process, error) {
 	cmd := exec.CommandContext(life, exe)
 	p := &Process{cmd: cmd, stop: stop, pipe: pipe, reports: json.NewDecoder(pipe)}
 	p.crash = crashLog{prints: os.Stderr, kill: func() { _ = cmd.Process.Kill() }} // It may have exited.
-	cmd.Args = slices.Concat([]string{"simulate", WorkerCommand}, args, protofile.InheritedArgs())
+	cmd.Args = append([]string{"simulate", WorkerCommand}, args...)
 	cmd.Env = append(os.Environ(), environment...)
 	cmd.Stderr = &p.crash
-	connectStreams(cmd, fmt.Sprint(passPipe(cmd, theirs)))
+	adopt(cmd, fmt.Sprint(passPipe(cmd, theirs)))
 	if p.stdin, err = cmd.StdinPipe(); err == nil {
 		cmd.Cancel = p.stdin.Close
 		cmd.WaitDelay = Grace

@@ -34,8 +34,8 @@ type Host struct{ workers atomic.Int64 }
 // ServeHTTP implements http.Handler. It returns once the worker has exited.
 func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	// A browser lets any site open a WebSocket, but always names that site in Origin.
-	if !IsLocal(r) || r.Header.Get("Origin") != "http://"+r.Host {
-		http.Error(w, "Only the web UI on the server's own machine can start a worker.", http.StatusForbidden)
+	if !IsOwner(r) || r.Header.Get("Origin") != "http://"+r.Host {
+		http.Error(w, "Only the user who has started simulate serve can start a worker, from its web UI.", http.StatusForbidden)
 		return
 	}
 	conn, err := websocket.Accept(w, r, nil)

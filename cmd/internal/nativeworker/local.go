@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// IsLocal reports whether a request comes straight from this machine, and is addressed to this server's loopback port.
+// isLocal reports whether a request comes straight from this machine, and is addressed to this server's loopback port.
 // The Host header reveals a proxy, a forwarded port, and another site's name that resolves to loopback (DNS rebinding).
-func IsLocal(r *http.Request) bool {
+func isLocal(r *http.Request) bool {
 	server, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	client, err := netip.ParseAddrPort(r.RemoteAddr)
 	if !ok || err != nil || !server.IP.IsLoopback() || !client.Addr().IsLoopback() {

@@ -8,7 +8,7 @@
 //
 // Anyone can send the user a link or a spec, so a request is not trusted even if it comes from the local page:
 //
-//   - Only a page that this machine has loaded from this server gets a worker; see IsLocal and Host.
+//   - Only a page that the server's user has loaded from it, on this machine, gets a worker; see Owner and Host.
 //   - The server does not interpret requests. The worker does, after process.Confine has taken away its access to files,
 //     sockets and programs. Only a worker that tests a loaded file keeps that access, and it accepts no settings.
 //   - The number of workers, the memory of each and the size of a request are limited.

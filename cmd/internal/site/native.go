@@ -24,7 +24,7 @@ const workerPath = "/worker"
 // buildPath is where the page asks whether a protocol's file has been edited; see static/lib/edits.js.
 const buildPath = "/build"
 
-// NativeHandler serves the web UI to this machine's browser, with worker processes of this executable in place of
+// NativeHandler serves the web UI to a nativeworker.Owner, with worker processes of this executable in place of
 // WebAssembly. It passes all other visitors to static, which should serve Files. When the executable is started as
 // "simulate worker --web", it must call Work.
 //
@@ -92,7 +92,7 @@ func (s *nativeSite) isOpenToOtherSites(r *http.Request) bool {
 // isForStatic reports whether the static site must answer a request.
 func (s *nativeSite) isForStatic(r *http.Request) bool {
 	switch name := fileName(r); {
-	case !nativeworker.IsLocal(r):
+	case !nativeworker.IsOwner(r):
 		return true
 	case name == "index.html":
 		// In a frame, another site could start work unseen. The page adds "?static" if it finds itself behind a proxy that
@@ -110,19 +110,19 @@ func isStaticOnly(name string) bool {
 	return isData || path.Dir(name) == pythonFolder || name == supportScript || name == moduleFile
 }
 
-// currentBuild loads the files that have been edited, if the request is one that may start work.
-func (s *nativeSite) currentBuild(r *http.Request) string {
-	if nativeworker.IsLocal(r) {
-		s.edits.Reload()
-	}
+// currentBuild loads the files that have been edited. It is derived from their text, and so is only for the owner.
+func (s *nativeSite) currentBuild() string {
+	s.edits.Reload()
 	return nativeBuild()
 }
 
 func (s *nativeSite) serveWorker(w http.ResponseWriter, r *http.Request) {
-	if build := s.currentBuild(r); r.URL.Query().Has("build") && r.URL.Query().Get("build") != build {
-		// The page is from an earlier server or earlier code, and would store these workers' results as those of that build.
-		http.Error(w, "The page belongs to another build. Reload it.", http.StatusConflict)
-		return
+	if nativeworker.IsOwner(r) { // The workers refuse anyone else.
+		if build := s.currentBuild(); r.URL.Query().Has("build") && r.URL.Query().Get("build") != build {
+			// The page is from an earlier server or earlier code, and would store these workers' results as those of that build.
+			http.Error(w, "The page belongs to another build. Reload it.", http.StatusConflict)
+			return
+		}
 	}
 	s.workers.ServeHTTP(w, r)
 }
@@ -132,7 +132,7 @@ func (s *nativeSite) serveBuild(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
 	if r.URL.Query().Has("load") || !s.edits.Changed() {
-		_, _ = io.WriteString(w, s.currentBuild(r)) // It fails only if the page has gone.
+		_, _ = io.WriteString(w, s.currentBuild()) // It fails only if the page has gone.
 	}
 }
 

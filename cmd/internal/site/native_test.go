@@ -80,7 +80,13 @@ func carelessMethods() (methods []webapi.Method) {
 
 // listen serves h for a test and returns its address.
 func listen(t *testing.T, h http.Handler) string {
-	server := httptest.NewServer(h)
+	return listenFor(t, nativeworker.Owner{UID: os.Geteuid(), Everyone: !process.CanConfine, Refused: func(err error) { t.Error(err) }}, h)
+}
+
+func listenFor(t *testing.T, owner nativeworker.Owner, h http.Handler) string {
+	server := httptest.NewUnstartedServer(h)
+	server.Config.ConnContext = owner.ConnContext
+	server.Start()
 	t.Cleanup(server.Close)
 	return server.URL + "/"
 }
@@ -96,6 +102,7 @@ func nativeHandler(t *testing.T) http.Handler {
 
 func TestOnlyLocalVisitorsGetWorkers(t *testing.T) {
 	h := nativeHandler(t)
+	anyUser := nativeworker.Owner{Everyone: true}.ConnContext(t.Context(), nil)
 	for _, c := range []struct {
 		name                         string
 		host, client, server, header string
@@ -118,7 +125,7 @@ func TestOnlyLocalVisitorsGetWorkers(t *testing.T) {
 	} {
 		get := func(path string) *httptest.ResponseRecorder {
 			server := &net.TCPAddr{IP: net.ParseIP(cmp.Or(c.server, "127.0.0.1")), Port: 2357}
-			r := httptest.NewRequestWithContext(context.WithValue(t.Context(), http.LocalAddrContextKey, server), http.MethodGet, path, nil)
+			r := httptest.NewRequestWithContext(context.WithValue(anyUser, http.LocalAddrContextKey, server), http.MethodGet, path, nil)
 			r.Host, r.RemoteAddr = cmp.Or(c.host, "127.0.0.1:2357"), cmp.Or(c.client, "127.0.0.1:9")
 			r.Header.Set("Origin", "http://"+r.Host)
 			r.Header.Set(cmp.Or(c.header, "X-Other"), "192.0.2.7")
@@ -134,6 +141,28 @@ func TestOnlyLocalVisitorsGetWorkers(t *testing.T) {
 		}
 		if status := get(workerPath).Code; (status != http.StatusForbidden) != c.local {
 			t.Errorf("%s: the request for a worker has status %d", c.name, status)
+		}
+	}
+}
+
+// The server belongs to another user than the test's.
+func TestOtherUsersGetTheStaticSite(t *testing.T) {
+	address := listenFor(t, nativeworker.Owner{UID: os.Geteuid() + 1, Refused: func(error) {}}, nativeHandler(t))
+	const refusal = "Only the user who has started simulate serve"
+	for path, want := range map[string]string{
+		"": "static", "main.js": "static", "build": "static", "build?load": "static",
+		"worker": refusal, "worker?tests": refusal, "worker?build=" + nativeBuild(): refusal, "worker?build=0123": refusal,
+	} {
+		r, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
+		r.Header.Set("Origin", strings.TrimSuffix(address, "/"))
+		response, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		body, _ := io.ReadAll(response.Body)
+		response.Body.Close()
+		if !strings.HasPrefix(string(body), want) {
+			t.Errorf("/%s: got %.60q, want %q", path, body, want)
 		}
 	}
 }

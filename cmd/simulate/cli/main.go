@@ -36,13 +36,14 @@ func runProcess(engine pool.Engine) {
 		supervise()
 	}
 	out, errs := pool.TakeStreams()
-	_ = os.Unsetenv(pool.ReportsVariable) // The name is valid.
+	args := pool.Args()
+	_ = os.Unsetenv(pool.ParentVariable) // The name is valid.
 	guardMemory(errs)
 	sim.TuneProcess()
 	ctx, stop := signalContext()
 	defer stop()
 	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: out, err: errs}
-	code := execute(ctx, env, os.Args[1:])
+	code := execute(ctx, env, args)
 	external.Close()
 	os.Exit(code)
 }

@@ -174,8 +174,8 @@ func (cmd *measureCommand) startCluster(ctx context.Context, nodes int) (*realcl
 	cmd.env.setGracePeriod(stopGrace)
 	return realcluster.Start(ctx, options, cmd.dataDir, func(address, dir string) *exec.Cmd {
 		args := []string{"simulate", joinName, address, "--key", "-", "--wait", "0", "--data-dir", dir}
-		node := &exec.Cmd{Path: executable, Args: append(args, protofile.InheritedArgs()...)}
-		pool.ShowPrints(node)
+		node := &exec.Cmd{Path: executable, Args: args}
+		pool.Adopt(node)
 		return node
 	})
 }

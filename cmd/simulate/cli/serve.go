@@ -26,11 +26,14 @@ import (
 // defaultWebAddress is the default address of simulate serve, and of the links that --print-link prints.
 const defaultWebAddress = "127.0.0.1:2357"
 
+const everyoneFlag = "trust-local-users"
+
 // serveCommand implements simulate serve.
 type serveCommand struct {
-	env    *environment
-	listen string
-	out    string
+	env      *environment
+	listen   string
+	out      string
+	everyone bool
 }
 
 func newServeCommand(env *environment) *cobra.Command {
@@ -38,11 +41,11 @@ func newServeCommand(env *environment) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the web UI",
-		Long: "Serve the web UI and open it in a browser. On a loopback address, simulations\n" +
-			"run in worker processes of this program, which cannot open files. Visitors from\n" +
-			"other machines get the static site, which simulates in their browser and has\n" +
-			"only the built-in protocols. On Windows, everyone gets that site. Use --out to\n" +
-			"write it for another web server.\n\n" +
+		Long: "Serve the web UI and open it in a browser. On a loopback address, your\n" +
+			"simulations run in worker processes of this program, which cannot open files.\n" +
+			"Other users and machines get the static site, which simulates in their browser\n" +
+			"and has only the built-in protocols. On Windows, everyone gets that site. Use\n" +
+			"--out to write it for another web server.\n\n" +
 			"With --protocol, the web UI tests your files and steps through their failures.\n" +
 			"Saving a file updates every view.",
 		Args: noArgs,
@@ -51,6 +54,7 @@ func newServeCommand(env *environment) *cobra.Command {
 	c.Flags().StringVar(&cmd.listen, "listen", defaultWebAddress, "`address` to listen on; 0.0.0.0:2357 accepts remote connections")
 	c.Flags().StringSlice("protocol", nil, "add the protocols in these `files`, which run with your rights")
 	protocolFileVar(c)
+	c.Flags().BoolVar(&cmd.everyone, everyoneFlag, false, "give every user of this machine your workers and the source of your files; a Windows browser needs this under WSL")
 	outputVar(c, &cmd.out, "out", directoryOutput, "write the static files to this `directory` and exit")
 	return c
 }
@@ -169,9 +173,9 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	var handler http.Handler = static
 	if native {
 		static.build = func() (map[string][]byte, error) {
-			files, err := cmd.buildSite(ctx, func() { cmd.env.note("for the editor or a visitor who is not local, " + buildingNote) })
+			files, err := cmd.buildSite(ctx, func() { cmd.env.note("for the editor or another visitor, " + buildingNote) })
 			if err != nil && ctx.Err() == nil {
-				cmd.env.note("only this machine can use the web UI: " + err.Error())
+				cmd.env.note("only you can use the web UI: " + err.Error())
 			}
 			return files, err
 		}
@@ -191,6 +195,7 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 		}
 	}
 	server := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx }}
+	server.ConnContext = cmd.owner().ConnContext
 	defer server.Close()
 	stopped := make(chan error, 1)
 	go func() { stopped <- server.Serve(listener) }()
@@ -208,6 +213,17 @@ func (cmd *serveCommand) serve(ctx context.Context) error {
 	case err := <-stopped:
 		return fmt.Errorf("serve: %w", err)
 	}
+}
+
+// owner returns this process's user, who is told about the first local connection that gets no workers.
+func (cmd *serveCommand) owner() nativeworker.Owner {
+	var once sync.Once
+	return nativeworker.Owner{UID: os.Geteuid(), Everyone: cmd.everyone, Refused: func(why error) {
+		once.Do(func() {
+			cmd.env.note(fmt.Sprintf("a local connection gets only the static site, because %v. If that is your browser, as under WSL, "+
+				"--%s gives every user of this machine your workers and the source of your files", why, everyoneFlag))
+		})
+	}}
 }
 
 // firstView returns the link that tests the protocols in files, or "" if there are none.

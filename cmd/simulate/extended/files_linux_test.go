@@ -5,6 +5,7 @@ package extended_test
 import (
 	"bufio"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -38,7 +39,10 @@ func TestNoChildOutlivesTheCommand(t *testing.T) {
 
 // serve starts the web UI with a protocol, and returns its address.
 func (p program) serve(protocol string) string {
-	c := p.command(words("serve --listen 127.0.0.1:0 --protocol", protocol))
+	return p.startServer(p.command(words("serve --listen 127.0.0.1:0 --protocol", protocol)))
+}
+
+func (p program) startServer(c *exec.Cmd) string {
 	out, _ := c.StdoutPipe()
 	if err := c.Start(); err != nil {
 		p.t.Fatal(err)
