@@ -95,7 +95,7 @@ func (c *Class) archiveGrades(d *outdir.Dir, ids map[string]string, all bool) er
 	if err != nil {
 		return err
 	}
-	known := slices.Collect(maps.Values(ids))
+	known := slices.Sorted(maps.Values(ids))
 	var feedback []string
 	gone := map[string]bool{}
 	for _, e := range entries {

@@ -18,6 +18,10 @@ type File struct {
 	hash hash.Hash
 }
 
+// recordedName differs from the name that Dir.Write records. A mistyped flag therefore cannot replace a part of a stored
+// experiment, although this program wrote that too.
+func recordedName(path string) string { return "./" + filepath.Base(path) }
+
 // Create starts a file, under the temporary name for part.
 func Create(path, part string) (*File, error) {
 	path = atomicfile.BehindLinks(path)
@@ -35,7 +39,7 @@ func (f *File) Commit(log io.Writer) error {
 	}
 	d := Open(filepath.Dir(f.path), log)
 	defer d.Close()
-	return d.Replace(map[string]Sum{filepath.Base(f.path): Sum(fmt.Sprintf("%x", f.hash.Sum(nil)))}, f.file.Commit)
+	return d.Replace(map[string]Sum{recordedName(f.path): Sum(fmt.Sprintf("%x", f.hash.Sum(nil)))}, f.file.Commit)
 }
 
 // Discard removes the file unless it was committed.
@@ -55,7 +59,7 @@ func WriteFile(path string, log io.Writer, text string) error {
 // IsForeign reports whether a File at path would displace one that this program did not write, or that was edited.
 func IsForeign(path string) bool {
 	path = atomicfile.BehindLinks(path)
-	d, name := &Dir{Path: filepath.Dir(path)}, filepath.Base(path)
+	d, name := &Dir{Path: filepath.Dir(path)}, recordedName(path)
 	if !Exists(d.Path, name) {
 		return false
 	}

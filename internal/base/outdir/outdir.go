@@ -15,6 +15,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -37,8 +38,8 @@ type Dir struct {
 }
 
 // Open waits for the lock of an existing directory. Notes on moved files go to log, which may be nil.
-func Open(path string, log io.Writer) *Dir {
-	return &Dir{path, cmp.Or(log, io.Discard), atomicfile.Lock(path)}
+func Open(dir string, log io.Writer) *Dir {
+	return &Dir{dir, cmp.Or(log, io.Discard), atomicfile.Lock(dir)}
 }
 
 // Close releases the lock.
@@ -47,8 +48,8 @@ func (d *Dir) Close() { _ = d.held.Close() }
 func (d *Dir) file(name string) string { return filepath.Join(d.Path, filepath.FromSlash(name)) }
 
 // Write opens a directory, and writes files to it.
-func Write(path string, log io.Writer, files map[string]string) error {
-	d := Open(path, log)
+func Write(dir string, log io.Writer, files map[string]string) error {
+	d := Open(dir, log)
 	defer d.Close()
 	return d.Write(files)
 }
@@ -98,7 +99,7 @@ func (d *Dir) Replace(sums map[string]Sum, change func() error) error {
 		if lost, err := d.wouldLose(name, written.sums[name], sums[name]); err != nil {
 			return err
 		} else if lost {
-			foreign = append(foreign, name)
+			foreign = append(foreign, path.Clean(name))
 		}
 	}
 	if err := d.preserve(foreign...); err != nil {
@@ -180,7 +181,7 @@ func (d *Dir) Archive(label string, names []string, context map[string][]byte) (
 	for n := 2; isTaken(to); n++ {
 		to = fmt.Sprint(base, "-", n)
 	}
-	for _, name := range slices.AppendSeq(slices.Clone(names), maps.Keys(context)) {
+	for _, name := range append(slices.Sorted(maps.Keys(context)), names...) {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o777); err != nil {
 			return "", err
 		}

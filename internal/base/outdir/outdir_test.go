@@ -73,6 +73,13 @@ func TestOnlyUneditedOutputsAreReplaced(t *testing.T) {
 	}
 }
 
+func TestSingleFileSparesThoseOfADirectory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	must(t, Write(".", nil, map[string]string{"spec": "1"}))
+	must(t, WriteFile("spec", nil, "2"))
+	wantTree(t, "previous/edited/spec=1 spec=2")
+}
+
 func TestRemovalFollowsTheRule(t *testing.T) {
 	t.Chdir(t.TempDir())
 	d := Open(".", nil)

@@ -87,6 +87,7 @@ func (d *Dir) writeRecord(r *record) {
 	if r.edited && d.preserve(r.name) != nil {
 		return
 	}
+	// order: each is judged alone
 	maps.DeleteFunc(r.sums, func(name string, sum Sum) bool { return sum == "" || !Exists(d.Path, name) })
 	if len(r.sums) == 0 {
 		_ = atomicfile.Remove(d.file(r.name))

@@ -64,6 +64,7 @@ func replaceAll(d *outdir.Dir, sumsFile string, files map[string]string) error {
 		return err
 	}
 	others := maps.Clone(files)
+	// order: each is judged alone
 	maps.DeleteFunc(others, func(name, _ string) bool { return name == sumsFile || !slices.Contains(changed, name) })
 	if err := d.Write(others); err != nil {
 		return err
