@@ -30,7 +30,8 @@ func outputVar(c *cobra.Command, path *string, name string, kind outputKind, hel
 	c.Flags().Var(&outputFlag{textFlag{text: path, want: string(kind)}}, name, help)
 }
 
-// outputFlag is a textFlag that rejects the name of a picture in another format, which no viewer would open.
+// outputFlag is a textFlag that rejects the name of a picture in another format, which no viewer would open, and a
+// report's name for a new directory.
 type outputFlag struct{ textFlag }
 
 func (f *outputFlag) Set(s string) error {
@@ -40,7 +41,9 @@ func (f *outputFlag) Set(s string) error {
 	format := mime.TypeByExtension(filepath.Ext(*f.text))
 	isPicture := strings.HasPrefix(format, "image/") || format == "application/pdf"
 	suits := outputKind(f.want) == svgOutput && strings.EqualFold(filepath.Ext(*f.text), ".svg")
-	if isPicture && !suits && !isDirectory(*f.text) {
+	isReport := outputKind(f.want) == directoryOutput && slices.ContainsFunc([]string{"text/csv", "text/html", "application/json"},
+		func(report string) bool { return strings.HasPrefix(format, report) })
+	if (isPicture && !suits || isReport) && !isDirectory(*f.text) {
 		return errInvalidValue
 	}
 	return nil

@@ -16,6 +16,7 @@ func TestNameOfAnotherPictureFormatIsRefused(t *testing.T) {
 		"run --html x.pdf":                   "want an HTML file",
 		"sensitivity --html x.svg":           "want an HTML file",
 		"run --figures x.pdf":                "want a directory",
+		"run --out results.csv":              "want a directory",
 		"schedule r1(x) --svg x.svg":         "want a directory",
 		"schedule r1(x) --timeline x.png":    "ending in .svg",
 		"schedule r1(x) --precedence x.jpeg": "ending in .svg or .dot",

@@ -1,11 +1,14 @@
 package outdir
 
 import (
+	"cmp"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"hash"
 	"io"
 	"path/filepath"
+	"time"
 
 	"interleave/internal/base/atomicfile"
 )
@@ -37,9 +40,22 @@ func (f *File) Commit(log io.Writer) error {
 	if err := f.file.Flush(); err != nil { // A full disk must not displace the old file.
 		return err
 	}
-	d := Open(filepath.Dir(f.path), log)
+	d := openShared(filepath.Dir(f.path), log)
 	defer d.Close()
 	return d.Replace(map[string]Sum{recordedName(f.path): Sum(fmt.Sprintf("%x", f.hash.Sum(nil)))}, f.file.Commit)
+}
+
+// lockPatience is far longer than a command holds the lock of a directory.
+var lockPatience = 5 * time.Second
+
+// openShared is Open for a directory that is not ours, and that a script may have locked for good, as with flock(1).
+func openShared(dir string, log io.Writer) *Dir {
+	held, err := atomicfile.TryLock(dir)
+	for waited, step := time.Duration(0), 10*time.Millisecond; errors.Is(err, atomicfile.ErrLocked) && waited < lockPatience; waited += step {
+		time.Sleep(step)
+		held, err = atomicfile.TryLock(dir)
+	}
+	return &Dir{dir, cmp.Or(log, io.Discard), held}
 }
 
 // Discard removes the file unless it was committed.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 )
 
 func must(t *testing.T, err error) {
@@ -170,4 +171,14 @@ func TestDiscardedFileMovesNothing(t *testing.T) {
 	fmt.Fprint(f.Writer(), "half")
 	f.Discard()
 	wantTree(t, "a=x")
+}
+
+func TestFileInADirectoryThatAScriptHasLocked(t *testing.T) {
+	dir := t.TempDir()
+	defer Open(dir, nil).Close()
+	defer func(usual time.Duration) { lockPatience = usual }(lockPatience)
+	lockPatience = time.Millisecond
+	if err := WriteFile(filepath.Join(dir, "h.jsonl"), nil, "text"); err != nil || !Exists(dir, "h.jsonl") {
+		t.Error(err)
+	}
 }
