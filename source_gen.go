@@ -63,11 +63,13 @@ import "embed"
 //go:embed internal/base/registry/*[^_]????.go internal/base/registry/*[^t].go
 //go:embed internal/base/reportjson/*[^_]????.go internal/base/reportjson/*[^t].go
 //go:embed internal/base/rtttable/*[^_]????.go internal/base/rtttable/*[^t].go internal/base/rtttable/list.go internal/base/rtttable/unit.go
+//go:embed internal/base/sandbox/*[^_]????.go internal/base/sandbox/*[^t].go
 //go:embed internal/base/semver/*[^_]????.go internal/base/semver/*[^t].go
 //go:embed internal/base/settingtable/*[^_]????.go internal/base/settingtable/*[^t].go
 //go:embed internal/base/sheet/*[^_]????.go internal/base/sheet/*[^t].go
 //go:embed internal/base/shell/*[^_]????.go internal/base/shell/*[^t].go
 //go:embed internal/base/surge/*[^_]????.go internal/base/surge/*[^t].go
+//go:embed internal/base/tempdir/*[^_]????.go internal/base/tempdir/*[^t].go
 //go:embed internal/base/units/*[^_]????.go internal/base/units/*[^t].go
 //go:embed internal/base/userbug/*[^_]????.go internal/base/userbug/*[^t].go
 //go:embed internal/base/vary/*[^t].go

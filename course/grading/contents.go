@@ -15,16 +15,21 @@ import (
 	"interleave/txnproto/external"
 )
 
-// filesBelow returns the regular files of a directory, or a file itself. It follows only links to files.
-func filesBelow(root string) (files []string) {
-	if info, err := os.Stat(root); err == nil && info.Mode().IsRegular() {
-		return []string{root}
+// filesBelow returns the regular files of a directory, or a file itself. It follows only links to files in the directory, because
+// any other could be to another student's.
+func filesBelow(dir string) (files []string) {
+	if info, err := os.Stat(dir); err == nil && info.Mode().IsRegular() {
+		return []string{dir}
 	}
-	_ = fs.WalkDir(os.DirFS(root), ".", func(name string, e fs.DirEntry, _ error) error { // What cannot be read cannot be loaded.
-		path := filepath.Join(root, name)
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil // What cannot be read cannot be loaded.
+	}
+	defer root.Close()
+	_ = fs.WalkDir(root.FS(), ".", func(name string, e fs.DirEntry, _ error) error { // Likewise.
 		clutter := name != "." && isClutter(e.Name())
-		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && !clutter {
-			files = append(files, path)
+		if info, err := root.Stat(name); err == nil && info.Mode().IsRegular() && !clutter {
+			files = append(files, filepath.Join(dir, name))
 		} else if clutter && e.IsDir() {
 			return fs.SkipDir
 		}
@@ -74,11 +79,8 @@ func isPackage(dir string) bool {
 
 // digest changes with the contents of the submission.
 func (s *Submission) digest() string {
-	files, sum := s.files, sha256.New()
-	if files == nil && s.Problem == "" && !s.Registered {
-		files = withNeighbours(s.Path)
-	}
-	for _, path := range files {
+	sum := sha256.New()
+	for _, path := range s.files {
 		fmt.Fprintf(sum, "\x00%s\x00", path)
 		if f, err := os.Open(path); err == nil {
 			_, _ = io.Copy(sum, f) // A file that cannot be read fails the submission.

@@ -4,7 +4,7 @@
 //	                                                 feedback/ID.json ◀──┘
 //
 // A submission gets a process of its own, because a protocol cannot be unloaded, and so that whatever it does fails only
-// itself. That process executes the student's file as a further child. Neither is a sandbox.
+// itself. That process executes the student's file as a further child, in a sandbox with a copy of that student's files.
 //
 // An outcome is stored as soon as it is known, with a key of all that decides it. Repeating a command therefore grades only
 // the submissions that are new, changed or were interrupted.
@@ -28,6 +28,7 @@ import (
 	"interleave/reports/render/suggest"
 	"interleave/sim/pool"
 	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/external"
 )
 
 // Class says what to grade.
@@ -38,6 +39,10 @@ type Class struct {
 	Search      property.Search
 	// ForAuthor spends time on what changes no grade: further failures of properties, and advice on declarations.
 	ForAuthor bool
+
+	// Confinement is nil if the submissions run with the user's rights. InPlace then says that there is only the user's own file.
+	Confinement *external.Confinement
+	InPlace     bool
 
 	Jobs      int
 	TimeLimit time.Duration // of one submission
@@ -111,9 +116,21 @@ func (c *Class) Grade(ctx context.Context) (*Sheet, error) {
 	return sheet, c.writeReports(sheet)
 }
 
+// Confine sets Confinement, or says why the submissions cannot be confined.
+func (c *Class) Confine() (err error) {
+	var paths []string
+	for _, s := range c.Submissions {
+		if s.Problem == "" {
+			paths = append(paths, s.Path)
+		}
+	}
+	c.Confinement, err = external.NewConfinement(paths)
+	return err
+}
+
 // commonKey has what decides the outcomes of all submissions.
 func (c *Class) commonKey() string {
-	key := fmt.Sprint(c.Build, c.Assignment.Source.Text, c.Assignment.Scope, c.Search, c.ForAuthor)
+	key := fmt.Sprint(c.Build, c.Assignment.Source.Text, c.Assignment.Scope, c.Search, c.ForAuthor, c.Confinement != nil)
 	runs, _ := c.Assignment.Simulations()
 	for i := range runs {
 		key += runs[i].Identity()
@@ -183,6 +200,10 @@ func (c *Class) execute(ctx context.Context, s *Submission, p *progress) (*outco
 		return nil, errArchive
 	}
 	r := &request{Assignment: c.Assignment.Source, Search: c.Search, Submission: *s, Program: c.Program, ForAuthor: c.ForAuthor}
+	r.File = external.Submission{Path: s.Path, Name: s.ID, MaxMemory: maxMemory, Confinement: c.Confinement}
+	if !c.InPlace {
+		r.File.Root, r.File.Files = s.root, s.files
+	}
 	return r.execute(ctx, c.TimeLimit, func(m message) {
 		if m.Status != "" {
 			p.show(s, m.Status)

@@ -53,7 +53,7 @@ func TestSubmissionsOfAFolder(t *testing.T) {
 func TestDigestCoversWhatAFileNames(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFiles(t, map[string]string{"mine.py": "import locks", "locks.py": "import queues", "queues/q.py": "", "other.py": ""})
-	digest := func() string { s := fromFile("mine.py"); return s.digest() }
+	digest := func() string { s, _ := Single("mine.py"); return s.digest() }
 	for file, matters := range map[string]bool{"mine.py": true, "locks.py": true, "queues/q.py": true, "other.py": false} {
 		before := digest()
 		old, _ := os.ReadFile(file)

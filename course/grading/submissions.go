@@ -27,8 +27,10 @@ type Submission struct {
 	Registered bool
 	Problem    string // why the directory has no protocol, or ""
 
-	entry string   // the name of its file or directory, by which a roster knows it
-	files []string // those of its directory, if it has its own
+	entry string // the name of its file or directory, by which a roster knows it
+	// files are all that it may use, and are below root.
+	root  string
+	files []string
 }
 
 // Registered returns a registered protocol as a submission.
@@ -48,6 +50,8 @@ func Single(path string) (Submission, error) {
 	s := fromFile(path)
 	if info.IsDir() {
 		s = fromDirectory(path)
+	} else {
+		s.files = withNeighbours(path)
 	}
 	s.ID = identifier(s.Name, nil)
 	return s, nil
@@ -165,17 +169,17 @@ func hasSource(program string) bool {
 }
 
 func fromFile(path string) Submission {
-	return Submission{Name: printable(stem(path)), Path: path, entry: entryOf(path)}
+	return Submission{Name: printable(stem(path)), Path: path, entry: entryOf(path), root: filepath.Dir(path), files: []string{path}}
 }
 
 // entryOf escapes what is not UTF-8, which JSON would lose.
 func entryOf(path string) string { return strings.Trim(strconv.Quote(filepath.Base(path)), `"`) }
 
-const noProtocol = "it has no .py, .java or .cpp file"
+const noProtocol = "it has no .py, .java or .cpp file of its own"
 
 func fromDirectory(dir string) Submission {
 	absolute, _ := filepath.Abs(dir) // It only gives "." a name.
-	s := Submission{Name: printable(filepath.Base(absolute)), Path: dir, entry: entryOf(absolute), files: filesBelow(dir)}
+	s := Submission{Name: printable(filepath.Base(absolute)), Path: dir, entry: entryOf(absolute), root: dir, files: filesBelow(dir)}
 	candidates := matching(s.files, external.IsSource)
 	if candidates == nil {
 		candidates = matching(s.files, isProgram)

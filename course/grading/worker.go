@@ -1,7 +1,9 @@
 package grading
 
 import (
+	"bytes"
 	"context"
+	"encoding/gob"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -26,14 +28,15 @@ import (
 // WorkerFlag makes a worker process call Serve.
 const WorkerFlag = "grade"
 
-// maxMemory limits the process of a submission. A protocol needs a few dozen megabytes.
+// maxMemory limits a submission. A protocol needs a few dozen megabytes.
 const maxMemory = 1 * memlimit.GB
 
-// request is what a worker grades.
+// request is what a worker grades. It travels as a gob, because a path need not be UTF-8.
 type request struct {
 	Assignment assignment.Source
 	Search     property.Search
 	Submission Submission
+	File       external.Submission // unless it is registered
 	Program    suggest.Program
 	ForAuthor  bool // see Class
 }
@@ -80,7 +83,12 @@ func notTested(s *Submission, name, why string) *outcome {
 // Serve is the body of a worker process, which grades one submission. When in ends, it calls stop, which must end ctx.
 func Serve(ctx context.Context, engine pool.Engine, in io.Reader, out io.Writer, stop func()) error {
 	var r request
-	if err := json.NewDecoder(in).Decode(&r); err != nil {
+	var encoded []byte
+	err := json.NewDecoder(in).Decode(&encoded)
+	if err == nil {
+		err = gob.NewDecoder(bytes.NewReader(encoded)).Decode(&r)
+	}
+	if err != nil {
 		return exit.Badf("%s: %w", WorkerFlag, err)
 	}
 	go func() {
@@ -107,7 +115,7 @@ func (r *request) grade(ctx context.Context, engine pool.Engine, send func(messa
 	name := r.Submission.Path
 	if !r.Submission.Registered {
 		send(message{Status: "loading"})
-		name, err = external.LoadSubmission(r.Submission.Path, r.Submission.ID, maxMemory)
+		name, err = external.LoadSubmission(&r.File)
 	}
 	if bug, ok := errors.AsType[*userbug.Error](err); ok {
 		return newOutcome(prototest.NotLoaded(r.Submission.Path, bug, r.Program)), nil
@@ -141,10 +149,11 @@ func (r *request) grade(ctx context.Context, engine pool.Engine, send func(messa
 // execute has a new worker grade the submission, and passes its other messages to progress. An error is not the
 // submission's outcome, but a reason to try again. If the worker was interrupted, it is an exit.Interrupted.
 func (r *request) execute(ctx context.Context, limit time.Duration, progress func(message)) (*outcome, error) {
-	text, err := json.Marshal(r)
-	if err != nil {
+	var encoded bytes.Buffer
+	if err := gob.NewEncoder(&encoded).Encode(r); err != nil {
 		return nil, err
 	}
+	text, _ := json.Marshal(encoded.Bytes()) // Bytes always have an encoding.
 	p, err := pool.StartProcess(nil, "--"+WorkerFlag)
 	if err != nil {
 		return nil, err

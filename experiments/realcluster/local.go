@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"interleave/experiments/realcluster/machine"
 	"interleave/experiments/realcluster/node"
 	"interleave/experiments/realcluster/transport"
+	"interleave/internal/base/tempdir"
 )
 
 // child is a node process that this one has started.
@@ -91,7 +91,7 @@ func (c *Cluster) reapChildren() (crash error) {
 		}
 	}
 	if c.children != nil {
-		machine.RemoveAbandoned(c.dir)
+		tempdir.RemoveAbandoned(c.dir)
 	}
 	return crash
 }

@@ -143,6 +143,7 @@ func nameOf(text string) (string, error) {
 		{"MIT", "permission is hereby granted, free of charge"},
 		{"ISC", "for any purpose with or without fee is hereby granted"},
 		{"BSD-3-Clause", "neither the name of"},
+		{"BSD-3-Clause", "spdx-license-identifier: bsd-3-clause or "}, // We choose the first.
 		{"PostgreSQL", "the postgresql global development group permission to use, copy, modify, and distribute this software and its documentation for any purpose, without fee, and without a written agreement is hereby granted"},
 	} {
 		if strings.Contains(words, l.words) {

@@ -1,6 +1,11 @@
 package external
 
-import "sync/atomic"
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"sync/atomic"
+)
 
 // bufferVariable is the environment variable that offers a shared buffer, as the path /proc/PID/fd/N. A library accepts it
 // only if PID is its parent, because a wrapper in between may want to see the lines.
@@ -22,8 +27,18 @@ type bufferLayout struct {
 
 type sharedBuffer struct {
 	*bufferLayout
-	path string
+	file *os.File
 	free func()
+}
+
+// offer tells a child where the buffer is. A sandbox hides the descriptors of this process, so a child in one inherits its own,
+// under a path that a library of any release accepts.
+func (b *sharedBuffer) offer(cmd *exec.Cmd, confined bool) {
+	path := fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), b.file.Fd())
+	if confined {
+		cmd.ExtraFiles, path = []*os.File{b.file}, fmt.Sprintf("/proc/%d/../self/fd/3", os.Getpid())
+	}
+	cmd.Env = append(cmd.Env, bufferVariable+"="+path)
 }
 
 func (b *bufferLayout) hasRequest() bool { return b.length.Load() > 0 }

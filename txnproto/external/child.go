@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/memlimit"
+	"interleave/internal/base/sandbox"
 	"interleave/internal/base/userbug"
 )
 
@@ -42,10 +43,12 @@ type child struct {
 	failure *userbug.Error // why it was ended
 
 	maxMemory memlimit.Bytes // or 0
+	// held estimates what this process keeps for the child: its timers, and its messages in transit.
+	held memlimit.Bytes
 }
 
 // startChild starts a child whose prints go to output, which may be nil.
-func startChild(cmd *exec.Cmd, output *os.File, polls bool) (*child, error) {
+func startChild(cmd *exec.Cmd, box *sandbox.Sandbox, output *os.File, polls bool) (*child, error) {
 	theirInput, requests, err := newPipe()
 	if err != nil {
 		return nil, err
@@ -57,7 +60,7 @@ func startChild(cmd *exec.Cmd, output *os.File, polls bool) (*child, error) {
 	}
 	defer theirOutput.Close()
 	cmd.Stdin, cmd.Stdout = theirInput, theirOutput
-	c := &child{channel: channel{requests: requests, replies: replies}}
+	c := &child{supervised: supervised{sandbox: box}, channel: channel{requests: requests, replies: replies}}
 	c.replies = bufio.NewReaderSize(&c.channel, maxLineBytes)
 	if output != nil {
 		cmd.Stderr, c.output = output, output
@@ -66,11 +69,11 @@ func startChild(cmd *exec.Cmd, output *os.File, polls bool) (*child, error) {
 		c.channel.buffer, c.channel.budget = newSharedBuffer(), newPollBudget()
 	}
 	if c.channel.buffer != nil {
-		cmd.Env = append(cmd.Environ(), bufferVariable+"="+c.channel.buffer.path)
+		c.channel.buffer.offer(cmd, box != nil)
 	}
 	if err := supervise(&c.supervised, cmd); err != nil {
 		c.channel.close()
-		if cause, ok := errors.AsType[*os.PathError](err); ok {
+		if cause, ok := err.(*os.PathError); ok {
 			err = cause.Err
 		}
 		return nil, err
@@ -119,6 +122,17 @@ func (c *child) readError(first []byte) error {
 	return &userbug.Error{Text: strings.Join(lines, nextLine), Summary: lines[0], Hang: word == "hang"}
 }
 
+// hold counts memory that a line of the child makes this process keep. A quarter of the child's limit leaves room for garbage.
+func (c *child) hold(size memlimit.Bytes) error {
+	if c.held += size; c.maxMemory > 0 && c.held > c.maxMemory/4 {
+		return &userbug.Error{Text: fmt.Sprintf("its pending messages and timers take more than %v of memory", c.maxMemory/4), Hang: true}
+	}
+	return nil
+}
+
+// sizeOfEvent is the memory of a timer, or of a message with some numbers.
+func sizeOfEvent(numbers int) memlimit.Bytes { return memlimit.Bytes(256 + 8*numbers) }
+
 var errEnded = errors.New("the program has ended without a reply")
 
 // whyEnded describes a child whose output has ended.
@@ -149,8 +163,12 @@ func (c *child) fail(heading string, cause error) *userbug.Error {
 		c.failure.Summary, c.failure.Hang = cmp.Or(bug.Summary, bug.Text), bug.Hang
 	}
 	// Each language reports a failed allocation in its own way, if at all. To repeat it takes as long as a hang.
-	if c.maxMemory > 0 && peakMemory(c.process.cmd.ProcessState) > c.maxMemory/2 {
-		c.failure.Summary, c.failure.Hang = fmt.Sprintf("it has exhausted its %v of memory", c.maxMemory), true
+	excess := c.excess.Load()
+	if excess == nil && c.maxMemory > 0 && peakMemory(c.process.cmd.ProcessState) > c.maxMemory/2 {
+		excess = new(sandbox.OutOfMemory(c.maxMemory))
+	}
+	if excess != nil {
+		c.failure.Summary, c.failure.Hang = excess.Error(), true
 		c.failure.Text += nextLine + c.failure.Summary
 	}
 	return c.failure

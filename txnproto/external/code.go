@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/userbug"
 )
 
@@ -38,7 +39,7 @@ func (p *program) readCode() (map[string]string, error) {
 	switch {
 	case p.Failure != "":
 		var text []byte
-		if p.language.interpreters != nil {
+		if p.language.interpreted {
 			text, _ = readRegular(p.Path) // The failure may be that it is gone.
 		}
 		p.Hash = (&code{main: p.Failure + string(text)}).hash()
@@ -52,11 +53,15 @@ func (p *program) readCode() (map[string]string, error) {
 		return nil, fmt.Errorf("protocol: %w", err)
 	}
 	c := &code{path: p.Path, main: string(main), sources: map[string]string{}, kept: map[string]string{}}
+	if p.workspace != nil { // No run of it is stored, and this process must not open what a submission names.
+		p.Hash = c.hash()
+		return nil, nil
+	}
 	if err := c.addDeclared(p.declared, javaModules(p.Path, p.Built)); err != nil {
 		return nil, userbug.Errorf("%s: %v", p.Path, err)
 	}
 	maps.Copy(c.kept, c.sources)
-	if p.language.interpreters != nil || strings.HasPrefix(c.main, "#!") {
+	if p.language.interpreted || strings.HasPrefix(c.main, "#!") {
 		c.main = withoutCarriageReturns(main)
 		c.kept[filepath.Base(p.Path)] = c.main
 	} else if files := cppFiles(p.Path); newerThan(p.Path, files) == "" {
@@ -119,6 +124,9 @@ func (c *code) hash() string {
 	for _, hash := range c.data {
 		fmt.Fprint(sum, "\x00\x00", hash)
 	}
+	for _, variable := range namedVariables() {
+		fmt.Fprint(sum, "\x00\x00\x00", variable)
+	}
 	return fmt.Sprintf("%x", sum.Sum(nil))
 }
 
@@ -133,4 +141,43 @@ func readRegular(file string) ([]byte, error) {
 // withoutCarriageReturns gives a file the same hash wherever git has checked it out.
 func withoutCarriageReturns(text []byte) string {
 	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+var (
+	stringLiteral = lazyregexp.New(`(?m)^\s*#.*|//.*|"([^"\n]*)"|'([^'\n]*)'`)
+	sourceName    = lazyregexp.New(`(?i)\.(py|java|cpp|cc|hpp|h)$`)
+)
+
+// literalsOf returns the short string literals of a source, apart from those of comments and of #include.
+func literalsOf(name, text string) (literals []string) {
+	if !sourceName().MatchString(name) || IsLibrary(name) {
+		return nil
+	}
+	for _, match := range stringLiteral().FindAllStringSubmatch(text, -1) {
+		if literal := match[1] + match[2]; literal != "" {
+			literals = append(literals, literal)
+		}
+	}
+	return literals
+}
+
+// undeclaredData returns a file that a source in Java or C++ names without declaring it, or "". Their libraries cannot see what is
+// opened, so the runs of such a protocol must not be reused.
+func (p *program) undeclaredData(sources map[string]string) string {
+	if p.language == python {
+		return ""
+	}
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		for _, literal := range literalsOf(name, sources[name]) {
+			if _, isKept := sources[literal]; isKept || slices.Contains(p.declared.data, literal) {
+				continue
+			}
+			for _, file := range []string{literal, beside(p.Path, literal)} {
+				if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() && !sameFile(file, p.Path) {
+					return literal
+				}
+			}
+		}
+	}
+	return ""
 }

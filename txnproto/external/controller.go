@@ -247,7 +247,6 @@ func (c *controller) Recover(tx *txnproto.Txn) {
 
 // Timer implements txnproto.Timed.
 func (c *controller) Timer(id uint64) {
-	delete(c.timers, id)
 	c.notify(call{method: methodTimer, number: id})
 }
 
@@ -270,6 +269,12 @@ func (c *controller) notify(m call) {
 	if c.unprompted++; c.unprompted > maxCallsInARow {
 		c.failEndless(fmt.Sprintf("%d timers and messages have followed each other while no transaction advanced: "+
 			"repeat a timer only while one waits, and let it end that wait", maxCallsInARow))
+	}
+	switch m.method {
+	case methodTimer:
+		c.forgetTimer(m.number)
+	case methodReceive:
+		c.child.held -= sizeOfEvent(len(m.message))
 	}
 	c.exchange(m)
 	c.askWoken()

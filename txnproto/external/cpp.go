@@ -1,7 +1,6 @@
 package external
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -37,28 +36,22 @@ func buildWords(source, program string) []string {
 const builtProgram = "protocol.exe"
 
 // compileCpp builds a source as buildCommand does, but with the library, and returns the temporary directory of builtProgram.
-func compileCpp(path string) (dir string, err error) {
-	if dir, err = temporaryDirectory(); err != nil {
-		return "", fmt.Errorf("protocol: compile %s: %w", path, err)
-	}
-	words := append(buildWords(asOperand(path), filepath.Join(dir, builtProgram)), "-I", dir)
-	compiler, err := cpp.find(path, words[0])
+func (p *program) compileCpp() (dir string, _ error) {
+	compiler, dir, err := p.prepareBuild()
 	if err != nil {
 		return "", err
 	}
-	cmd := exec.Command(compiler, words[1:]...)
-	var output string
-	if err = os.WriteFile(filepath.Join(dir, cpp.libraryName), []byte(libraryFile(cpp.libraryName)), 0o600); err == nil {
-		output, err = runCompiler(cmd, dir)
-	}
+	built := filepath.Join(dir, builtProgram)
+	cmd := exec.Command(compiler, append(buildWords(asOperand(p.file()), built)[1:], "-I", dir)...)
+	output, err := p.runCompiler(cmd, dir)
 	if err != nil {
-		return "", fmt.Errorf("protocol: compile %s: %w", path, err)
+		return "", err
 	}
 	if !cmd.ProcessState.Success() {
 		lines := strings.Split(output, "\n")
-		return "", notCompiled(path, strings.Join(lines[:min(len(lines), maxErrorLines)], "\n"))
+		return "", notCompiled(p.Path, strings.Join(lines[:min(len(lines), maxErrorLines)], "\n"))
 	}
-	return dir, nil
+	return dir, os.Chmod(built, 0o700) // In a sandbox, the linker cannot.
 }
 
 // cppSource returns the C++ source beside an executable, or "".

@@ -14,6 +14,9 @@
 // records the calls of a replay. The web UI follows edits through reload.go. In a browser, editor.go loads a text, and Pyodide
 // takes the place of the process.
 //
+// A child gets only the variables of environment.go. A file that is graded runs as a copy (submission.go), in a sandbox that also
+// shows it the files of its language (runtime.go).
+//
 // The wire is simpler than txnproto.Host in one respect. A child never ends a wait itself. It names the transactions
 // that it waits for, and the controller asks it again when one of them has finished. Wakeups therefore cannot be lost,
 // and the three libraries need no queues.

@@ -8,49 +8,56 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"time"
-	"unicode"
 
-	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/userbug"
 )
 
-// compileLimit limits the time to compile a protocol.
-const compileLimit = 2 * time.Minute
-
 // compileJava compiles a file with the library, and returns the temporary directory of the classes.
-func compileJava(path string) (dir string, _ error) {
-	javac, err := java.find(path, "javac")
+func (p *program) compileJava() (dir string, _ error) {
+	javac, dir, err := p.prepareBuild()
 	if err != nil {
 		return "", err
 	}
-	if dir, err = temporaryDirectory(); err != nil {
-		return "", fmt.Errorf("protocol: compile %s: %w", path, err)
-	}
-	library, source := filepath.Join(dir, java.libraryName), asOperand(path)
-	if class, text := javaClass(path); class != stem(filepath.Base(path)) { // javac wants a public class in a file of its name.
+	library, source := filepath.Join(dir, java.libraryName), asOperand(p.file())
+	if class, text := javaClass(p.Path); class != stem(filepath.Base(p.Path)) { // javac wants a public class in a file of its name.
 		source = filepath.Join(dir, class+".java")
 		if err := os.WriteFile(source, text, 0o600); err != nil {
-			return "", fmt.Errorf("protocol: compile %s: %w", path, err)
+			return "", fmt.Errorf("protocol: compile %s: %w", p.Path, err)
 		}
 	}
-	cmd := jdkCommand(path, javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "3",
-		"-d", dir, "-classpath", dir, "-sourcepath", strings.Join(directoriesOf(path), string(filepath.ListSeparator)), library, source)
-	var output string
-	if err = os.WriteFile(library, []byte(libraryFile(java.libraryName)), 0o600); err == nil {
-		output, err = runCompiler(cmd, dir)
+	var args []string
+	for _, option := range p.jvmOptions() {
+		args = append(args, "-J"+option)
 	}
-	switch {
+	sourcePath := directoriesOf(p.Path)
+	if p.workspace != nil {
+		sourcePath = []string{"."}
+	}
+	cmd := exec.Command(javac, append(args, "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "3",
+		"-d", dir, "-classpath", dir, "-sourcepath", strings.Join(sourcePath, string(filepath.ListSeparator)), library, source)...)
+	switch output, err := p.runCompiler(cmd, dir); {
 	case err != nil:
-		return "", fmt.Errorf("protocol: compile %s: %w", path, err)
+		return "", err
 	case cmd.ProcessState.Success():
 		return dir, nil
 	case strings.Contains(output, library): // An older compiler cannot read the library.
-		return "", fmt.Errorf("protocol: %s needs %s: %s", path, java.requirement, output)
+		return "", fmt.Errorf("protocol: %s needs %s: %s", p.Path, java.requirement, output)
 	default:
-		return "", compileError(path, strings.ReplaceAll(output, source, asOperand(path)))
+		return "", compileError(p.Path, strings.ReplaceAll(output, source, asOperand(p.file())))
 	}
+}
+
+// jvmOptions leave a quarter of the limit on memory to the JVM itself. Its log would go to standard output.
+func (p *program) jvmOptions() []string {
+	options := []string{"-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"}
+	if p.MaxMemory > 0 {
+		options = append(options, fmt.Sprintf("-Xmx%dm", p.MaxMemory*3/4>>20))
+	}
+	if p.workspace != nil {
+		options = append(options, "-Djava.io.tmpdir="+p.workspace.scratch, "-Duser.home="+p.workspace.scratch)
+	}
+	return options
 }
 
 var controllerClass = lazyregexp.New(`(?m)^(?:public\s+)?(?:final\s+)?class\s+(\w+)\s+extends\s+Controller\b`)
@@ -65,29 +72,6 @@ func javaClass(path string) (name string, text []byte) {
 		name = string(found[0][1])
 	}
 	return name, text
-}
-
-// runCompiler returns the output of cmd. That goes to a file in dir, because a process that cmd starts may keep a pipe open.
-func runCompiler(cmd *exec.Cmd, dir string) (string, error) {
-	log, err := os.Create(filepath.Join(dir, "compiler.log"))
-	if err != nil {
-		return "", err
-	}
-	cmd.Stdout, cmd.Stderr = log, log
-	var compiler supervised
-	err = supervise(&compiler, cmd)
-	_ = log.Close() // The compiler has its own descriptor.
-	if err != nil {
-		return "", err
-	}
-	defer release(&compiler)
-	defer compiler.await(compileLimit)()
-	compiler.process.wait()
-	if compiler.timedOut.Load() {
-		return "", fmt.Errorf("%s has not finished within %v", cmd.Path, compileLimit)
-	}
-	output, err := os.ReadFile(log.Name())
-	return input.PrintableLines(strings.TrimSpace(withoutCarriageReturns(output))), err
 }
 
 var (
@@ -110,38 +94,18 @@ func compileError(path, output string) error {
 	return notCompiled(path, output)
 }
 
-func notCompiled(path, output string) error {
-	return &userbug.Error{Text: fmt.Sprintf("%s does not compile:\n%s", path, output), Summary: "it does not compile"}
-}
-
 // javaCommand prefers the JVM of the compiler's own JDK, because an older one cannot load its classes.
-func javaCommand(d *description) (*exec.Cmd, error) {
-	jvm, err := java.find(d.Path, java.interpreters...)
-	if javac, errCompiler := exec.LookPath("javac"); errCompiler == nil {
-		if own, errOwn := exec.LookPath(filepath.Join(filepath.Dir(resolved(javac)), "java")); errOwn == nil {
-			jvm, err = own, nil
-		}
-	}
+func (p *program) javaCommand() (*exec.Cmd, error) {
+	javac, err := p.tool()
 	if err != nil {
 		return nil, err
 	}
-	// The JVM would log to standard output.
-	args := []string{"-ea", "-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"}
-	if d.MaxMemory > 0 {
-		args = append(args, fmt.Sprintf("-Xmx%dm", d.MaxMemory>>20))
+	jvm, err := exec.LookPath(filepath.Join(filepath.Dir(resolved(javac)), "java"))
+	if err != nil {
+		jvm = "java"
 	}
-	class, _ := javaClass(d.Path)
-	args = append(args, "-classpath", d.Built, stem(java.libraryName), class, fmt.Sprint(libraryCallLimit.Seconds()))
-	return jdkCommand(d.Path, jvm, args...), nil
-}
-
-// jdkCommand returns a command that can open the protocol. The JDK decodes file names by the locale, which may know only ASCII.
-func jdkCommand(path, program string, args ...string) *exec.Cmd {
-	cmd := exec.Command(program, args...)
-	if strings.ContainsFunc(path+resolved(path)+resolved(".")+os.TempDir(), func(c rune) bool { return c > unicode.MaxASCII }) {
-		cmd.Env = append(os.Environ(), "LC_ALL=C.UTF-8")
-	}
-	return cmd
+	class, _ := javaClass(p.Path)
+	return exec.Command(jvm, append(p.jvmOptions(), "-ea", "-classpath", p.Built, stem(java.libraryName), class, fmt.Sprint(libraryCallLimit.Seconds()))...), nil
 }
 
 // javaModules returns the other files that the compiler has read for the classes in built.

@@ -26,15 +26,16 @@ func libraryFile(name string) string {
 // language says how to start a protocol in it, and how to run one.
 type language struct {
 	libraryName, starterName string // in lib
-	// interpreters are the programs that can run a file, in order of preference. It is nil if the file is executable.
-	interpreters []string
-	requirement  string // what the user must install to get one
+	interpreted              bool   // Its source is what runs, and is in the hash.
+	// tool has the names of the program that makes a file run: its interpreter, or its compiler.
+	tool        []string
+	requirement string // what the user must install to get one
 }
 
 var (
-	python     = &language{"interleave.py", "starter.py", pythonInterpreters(), "Python 3.9 or later"}
-	java       = &language{"Controller.java", "Starter.java", []string{"java"}, "a JDK of Java 17 or later"}
-	cpp        = &language{libraryName: "interleave.hpp", starterName: "starter.cpp", requirement: "a C++17 compiler"}
+	python     = &language{"interleave.py", "starter.py", true, pythonInterpreters(), "Python 3.9 or later"}
+	java       = &language{"Controller.java", "Starter.java", true, []string{"javac"}, "a JDK of Java 17 or later"}
+	cpp        = &language{"interleave.hpp", "starter.cpp", false, []string{"c++"}, "a C++17 compiler"}
 	executable = &language{}
 )
 
@@ -76,26 +77,26 @@ func (l *language) locate(path string) (string, error) {
 	}
 }
 
-// find returns the first of the programs that is installed.
-func (l *language) find(path string, programs ...string) (string, error) {
-	for _, name := range programs {
+// find returns the tool that a file needs, by the first of its names that is installed.
+func (l *language) find(path string) (string, error) {
+	for _, name := range l.tool {
 		if found, err := exec.LookPath(name); err == nil {
 			return found, nil
 		}
 	}
-	return "", fmt.Errorf("protocol: %s needs %s, but %s is not on the PATH: install it", path, l.requirement, programs[0])
+	return "", fmt.Errorf("protocol: %s needs %s, but %s is not on the PATH: install it", path, l.requirement, l.tool[0])
 }
 
-// command returns the command that starts a child.
-func (l *language) command(d *description) (*exec.Cmd, error) {
-	switch l {
+// command returns the command that starts a child. Its environment has only the variables of its language.
+func (p *program) command() (*exec.Cmd, error) {
+	switch p.language {
 	case python:
-		return pythonCommand(d.Path)
+		return p.pythonCommand()
 	case java:
-		return javaCommand(d)
+		return p.javaCommand()
 	case cpp:
-		return exec.Command(filepath.Join(d.Built, builtProgram)), nil
+		return exec.Command(filepath.Join(p.Built, builtProgram)), nil
 	default:
-		return exec.Command(asOperand(d.Path)), nil
+		return exec.Command(asOperand(p.file())), nil
 	}
 }

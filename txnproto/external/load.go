@@ -30,6 +30,12 @@ type description struct {
 	Failure string `json:",omitempty"`
 }
 
+// heritage is a description in JSON, whose strings could not hold a path that is not UTF-8.
+type heritage struct {
+	description
+	Path, Built, Declaration []byte
+}
+
 // programs are those that this process has registered. The list changes only before the first run.
 var programs []*program
 
@@ -51,6 +57,9 @@ func Load(paths []string, output *os.File) (notes []string, err error) {
 		if p.Undeclared != 0 {
 			notes = append(notes, undeclaredNote(path, p.Undeclared))
 		}
+		if name := withheldVariable(protofile.Named(p.Name)); name != "" {
+			notes = append(notes, fmt.Sprintf("%s names the environment variable %s, which a protocol gets only with %s=%[2]s", path, name, NamesVariable))
+		}
 		if err := checkBuilt(path); err != nil {
 			notes = append(notes, err.Error())
 		}
@@ -64,18 +73,6 @@ func checkBuilt(path string) error {
 		return fmt.Errorf("%s is newer than %s: to use your changes, build it again with %s", edited, path, buildCommand(cppSource(path)))
 	}
 	return nil
-}
-
-// LoadSubmission is Load for a file that is graded. It also builds a source in C++, discards what the file prints, and limits
-// its memory: in Java on every system, and otherwise on Linux. It returns the protocol's name, which is the given one if that is free.
-func LoadSubmission(path, name string, maxMemory memlimit.Bytes) (_ string, err error) {
-	if l := languageOf(path); l != cpp {
-		if path, err = l.locate(path); err != nil {
-			return "", err
-		}
-	}
-	p := newProgram(description{Name: freeName(name), Path: path, MaxMemory: maxMemory}, nil, true)
-	return p.Name, p.load()
 }
 
 // IsSource reports whether a file is in one of the languages, and is not its library.
@@ -150,9 +147,9 @@ func (p *program) load() error {
 func (p *program) execute() (err error) {
 	switch p.language {
 	case java:
-		p.Built, err = compileJava(p.Path)
+		p.Built, err = p.compileJava()
 	case cpp:
-		p.Built, err = compileCpp(p.Path)
+		p.Built, err = p.compileCpp()
 	}
 	if err != nil {
 		return err
@@ -165,10 +162,12 @@ func (p *program) execute() (err error) {
 // nothing. If polls is set, this process and its children spend CPU time on faster calls. The caller must call Close.
 func Inherit(inherited []string, output *os.File, polls bool) error {
 	for _, text := range inherited {
-		var d description
-		if err := json.Unmarshal([]byte(text), &d); err != nil {
+		var h heritage
+		if err := json.Unmarshal([]byte(text), &h); err != nil {
 			return exit.Badf("%s: %w", protofile.InheritedFlag, err)
 		}
+		d := h.description
+		d.Path, d.Built, d.Declaration = string(h.Path), string(h.Built), strings.FieldsFunc(string(h.Declaration), func(c rune) bool { return c == '\n' })
 		p := newProgram(d, output, polls)
 		if err := p.register(false); err != nil {
 			return err
@@ -200,6 +199,9 @@ func (p *program) describe(probe bool) (_ *txnproto.Protocol, err error) {
 		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources, Failure: p.Failure,
 		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover), Prepares: p.declared.has(methodPrepare),
 	}
+	if undeclared := p.undeclaredData(sources); undeclared != "" {
+		file.MarkUnhashed(undeclared)
+	}
 	protofile.Add(file)
 	protocol := p.declared.protocol
 	protocol.Name, protocol.Family, protocol.Help = p.Name, "from a file", "the protocol in "+filepath.Base(p.Path)
@@ -208,7 +210,7 @@ func (p *program) describe(probe bool) (_ *txnproto.Protocol, err error) {
 		p.Undeclared = p.undeclaredTimestamps(protocol)
 	}
 	protocol.Draws |= p.Undeclared
-	inherited, err := json.Marshal(p.description)
+	inherited, err := json.Marshal(heritage{p.description, []byte(p.Path), []byte(p.Built), []byte(strings.Join(p.Declaration, "\n"))})
 	if err != nil {
 		return nil, err
 	}

@@ -8,12 +8,19 @@ import (
 )
 
 // startTree gives the child a process group of its own. Ctrl-C then reaches only this process, which ends the group.
-func startTree(cmd *exec.Cmd) (*processTree, error) {
+func startTree(cmd *exec.Cmd, start func() error) (*processTree, error) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	dieWithParent(cmd.SysProcAttr)
-	if err := cmd.Start(); err != nil {
+	if err := start(); err != nil {
 		return nil, err
 	}
 	group := -cmd.Process.Pid
-	return newProcessTree(cmd, func() { _ = syscall.Kill(group, syscall.SIGKILL) }), nil // It may have exited.
+	untie := tieToThisProcess(group)
+	return newProcessTree(cmd, func() {
+		_ = syscall.Kill(group, syscall.SIGKILL) // It may have exited.
+		untie()
+	}), nil
 }
+
+// leaveGroup lets a worker survive a signal to its command's process group, so that it can remove its files when its input ends.
+func leaveGroup() { _ = syscall.Setpgid(0, 0) } // It fails only in the leader of a session.

@@ -10,7 +10,7 @@ import (
 
 // startTree puts the child in a job, which Windows ends when its handle is closed, at the latest with this process. The
 // child's own process group keeps Ctrl-C from it.
-func startTree(cmd *exec.Cmd) (*processTree, error) {
+func startTree(cmd *exec.Cmd, start func() error) (*processTree, error) {
 	job, err := windows.CreateJobObject(nil, nil)
 	if err != nil {
 		return nil, err
@@ -20,7 +20,7 @@ func startTree(cmd *exec.Cmd) (*processTree, error) {
 	_, err = windows.SetInformationJobObject(job, windows.JobObjectExtendedLimitInformation, uintptr(unsafe.Pointer(&limits)), uint32(unsafe.Sizeof(limits)))
 	if err == nil {
 		cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: windows.CREATE_NEW_PROCESS_GROUP}
-		err = cmd.Start()
+		err = start()
 	}
 	if err != nil {
 		_ = windows.CloseHandle(job)
@@ -30,3 +30,6 @@ func startTree(cmd *exec.Cmd) (*processTree, error) {
 	_ = cmd.Process.WithHandle(func(process uintptr) { _ = windows.AssignProcessToJobObject(job, windows.Handle(process)) })
 	return newProcessTree(cmd, func() { _, _ = cmd.Process.Kill(), windows.CloseHandle(job) }), nil
 }
+
+// leaveGroup is not needed, because nothing kills a group of processes.
+func leaveGroup() {}

@@ -4,19 +4,19 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
 	"sync"
 
 	"interleave/internal/base/process"
+	"interleave/internal/base/sandbox"
 	"interleave/internal/base/userbug"
 	"interleave/txnproto"
 )
 
-// maxDeclarations bounds the lines before "ready".
-const maxDeclarations = 1000
+// These bound the lines before "ready".
+const maxDeclarations, maxDeclarationBytes = 1000, 16 << 10
 
 // directoryVariable is the environment variable in which a child finds the directory of its data files.
 const directoryVariable = "INTERLEAVE_DIRECTORY"
@@ -24,11 +24,12 @@ const directoryVariable = "INTERLEAVE_DIRECTORY"
 // program is a loaded file, with the child that serves its controllers in this process.
 type program struct {
 	description
-	language *language
-	text     *string // the code of an editor, which has no file; otherwise nil
-	declared *declaration
-	polls    bool     // see Inherit
-	output   *os.File // receives what the child prints; nil discards it
+	language  *language
+	text      *string // the code of an editor, which has no file; otherwise nil
+	declared  *declaration
+	polls     bool       // see Inherit
+	output    *os.File   // receives what the child prints; nil discards it
+	workspace *workspace // of a submission that runs as a copy; otherwise nil
 
 	mu     sync.Mutex // held during a call, because a real cluster calls each shard's controller on another goroutine
 	child  *child     // nil before the first controller
@@ -63,13 +64,15 @@ func (p *program) start() (lines []string, err error) {
 }
 
 func (p *program) startProcess() (*child, error) {
-	cmd, err := p.language.command(&p.description)
+	cmd, err := p.command()
 	if err != nil {
 		return nil, err
 	}
-	cmd.Env = append(cmd.Environ(), directoryVariable+"="+filepath.Dir(resolved(p.Path)))
-	child, err := startChild(cmd, p.output, p.polls)
-	if errors.Is(err, process.Refusal) {
+	cmd.Env = append(cmd.Env, directoryVariable+"="+p.directory())
+	child, err := startChild(cmd, p.prepare(cmd), p.output, p.polls)
+	if errors.Is(err, sandbox.ErrUnavailable) {
+		return nil, err
+	} else if errors.Is(err, process.Refusal) {
 		return nil, userbug.Errorf("%s has stopped: reload the page", p.Path)
 	} else if err != nil {
 		return nil, fmt.Errorf("protocol: cannot execute %s: %w: want a .py or .java file, or an executable for this system; "+
@@ -107,6 +110,8 @@ func (c *child) readDeclaration() (lines []string, _ error) {
 	for len(lines) < maxDeclarations {
 		if line, err = c.readLine(); err != nil || string(line) == "ready" {
 			return lines, err
+		} else if len(line) > maxDeclarationBytes {
+			return nil, fmt.Errorf("it declares %.40q in %d bytes: want at most %d", line, len(line), maxDeclarationBytes)
 		}
 		lines = append(lines, string(line))
 	}
@@ -138,6 +143,7 @@ func (p *program) newController(h txnproto.Host, params txnproto.Params) txnprot
 		panic(&userbug.Error{Text: err.Error()})
 	}
 	p.lastID++
+	p.child.held = 0 // Nobody reports the messages that were lost, or the timers of a run that has ended.
 	c := newController(p, h)
 	p.sendDropped()
 	c.construct(params)

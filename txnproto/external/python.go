@@ -34,17 +34,19 @@ const pythonBootstrap = `import os, sys; sys.path[:] = filter(None, sys.path); `
 // pythonCommand keeps the working directory off the import path, where a file could hide a module of the standard library.
 // The bootstrap removes it, but Python 3.13 imports modules even earlier, and every version does so from PYTHONPATH. The
 // loader restores that path for the protocol's own imports.
-func pythonCommand(path string) (*exec.Cmd, error) {
-	interpreter, err := python.find(path, python.interpreters...)
+func (p *program) pythonCommand() (*exec.Cmd, error) {
+	interpreter, err := p.tool()
 	if err != nil {
 		return nil, err
 	}
 	bootstrap := fmt.Sprintf(pythonBootstrap, strings.Join(pythonModules, " "), libraryCallLimit.Seconds(), libraryStartLimit.Seconds())
-	cmd := exec.Command(interpreter, "-B", "-c", bootstrap, path)
-	given := os.Getenv("PYTHONPATH")
+	cmd := exec.Command(interpreter, "-B", "-c", bootstrap, p.file())
+	var given string
+	if p.workspace == nil {
+		given = os.Getenv("PYTHONPATH")
+	}
 	elsewhere := slices.DeleteFunc(filepath.SplitList(given), func(dir string) bool { return sameFile(cmp.Or(dir, "."), ".") })
-	cmd.Env = append(os.Environ(), "PYTHONHASHSEED=0", // The seed fixes the order of sets of strings.
-		"PYTHONSAFEPATH=1", "PYTHONPATH="+strings.Join(elsewhere, string(filepath.ListSeparator)), "INTERLEAVE_PYTHONPATH="+given)
+	cmd.Env = append(cmd.Env, "PYTHONSAFEPATH=1", "PYTHONPATH="+strings.Join(elsewhere, string(filepath.ListSeparator)), "INTERLEAVE_PYTHONPATH="+given)
 	for _, name := range pythonModules {
 		cmd.Env = append(cmd.Env, strings.ToUpper(name)+"_PY="+libraryFile(name+".py"))
 	}

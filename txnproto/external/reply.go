@@ -165,7 +165,7 @@ func (c *controller) apply(word []byte, w *words) {
 		id := w.number()
 		if timer, ok := c.timers[id]; ok {
 			c.host.Cancel(timer)
-			delete(c.timers, id)
+			c.forgetTimer(id)
 		}
 	case "send":
 		c.send(w)
@@ -204,10 +204,15 @@ func (c *controller) setTimer(w *words) {
 	if delay > uint64(param.MaxDuration) {
 		w.fail("a timer of %d ns is not allowed: want a delay from 0 to 1000 hours", delay)
 	}
-	if w.err == nil {
+	if w.err = cmp.Or(w.err, c.child.hold(sizeOfEvent(0))); w.err == nil {
 		c.timers[id] = c.host.After(time.Duration(delay), id)
 		c.tracer.noteTimer(time.Duration(delay))
 	}
+}
+
+func (c *controller) forgetTimer(id uint64) {
+	delete(c.timers, id)
+	c.child.held -= sizeOfEvent(0)
 }
 
 func (c *controller) send(w *words) {
@@ -222,7 +227,7 @@ func (c *controller) send(w *words) {
 	if !c.program.declared.has(methodReceive) {
 		w.fail("it sends a message, but has no method receive")
 	}
-	if w.err == nil {
+	if w.err = cmp.Or(w.err, c.child.hold(sizeOfEvent(len(message.Txns)))); w.err == nil {
 		c.host.Send(txnproto.ShardID(to), &message)
 		c.tracer.noteSend(txnproto.ShardID(to), message.Txns)
 	}

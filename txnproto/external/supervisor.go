@@ -9,19 +9,22 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"interleave/internal/base/sandbox"
+	"interleave/internal/base/tempdir"
 )
 
 // The supervisor is a goroutine that starts the children and times their calls. A run cannot do either itself: on
 // hashicorp/raft it has only a virtual clock, and Linux kills a child when the thread that has started it ends.
 var supervisor struct {
 	once   sync.Once
-	starts chan *exec.Cmd
+	starts chan func() (*processTree, error)
 	ready  chan started
 
-	mu          sync.Mutex // held during a start
-	children    []*supervised
-	directories []string // temporary ones
-	stopped     bool
+	mu       sync.Mutex // held during a start
+	children []*supervised
+	removals []func() // of the temporary directories
+	stopped  bool
 }
 
 type started struct {
@@ -36,11 +39,11 @@ const tickEvery = 500 * time.Millisecond
 func startSupervising() {
 	s := &supervisor
 	s.once.Do(func() {
-		s.starts, s.ready = make(chan *exec.Cmd), make(chan started)
+		s.starts, s.ready = make(chan func() (*processTree, error)), make(chan started)
 		go func() {
 			runtime.LockOSThread()
-			for cmd := range s.starts {
-				process, err := startTree(cmd)
+			for start := range s.starts {
+				process, err := start()
 				s.ready <- started{process, err}
 			}
 		}()
@@ -59,7 +62,9 @@ func startSupervising() {
 // supervised is a process whose calls have a time limit.
 type supervised struct {
 	process *processTree
-	output  *os.File // what it prints to, or nil
+	output  *os.File                       // what it prints to, or nil
+	sandbox *sandbox.Sandbox               // or nil
+	excess  atomic.Pointer[sandbox.Excess] // the limit of the sandbox for which it was killed
 
 	// patience is the time that is left for the current call, or 0 if there is none. The supervisor counts it down.
 	patience atomic.Int64
@@ -96,12 +101,33 @@ func supervise(c *supervised, cmd *exec.Cmd) error {
 	if s.stopped {
 		return errStopped
 	}
-	s.starts <- cmd
+	s.starts <- func() (*processTree, error) { return c.start(cmd) }
 	result := <-s.ready
 	if result.err == nil {
 		c.process, s.children = result.process, append(s.children, c)
 	}
 	return result.err
+}
+
+// start runs on the supervisor's goroutine. In a sandbox, all that the child has started ends as soon as the child does.
+func (c *supervised) start(cmd *exec.Cmd) (*processTree, error) {
+	if c.sandbox == nil {
+		return startTree(cmd, cmd.Start)
+	}
+	var watch func() sandbox.Excess
+	tree, err := startTree(cmd, func() (err error) {
+		watch, err = c.sandbox.Start(cmd)
+		return err
+	})
+	if err == nil {
+		go func() {
+			if excess := watch(); excess != "" {
+				c.excess.Store(&excess)
+			}
+			tree.kill()
+		}()
+	}
+	return tree, err
 }
 
 // release ends the process of c.
@@ -121,9 +147,9 @@ func temporaryDirectory() (string, error) {
 	if s.stopped {
 		return "", errStopped
 	}
-	dir, err := os.MkdirTemp("", "interleave-classes-")
+	dir, remove, err := tempdir.New(resolved(os.TempDir()))
 	if err == nil {
-		s.directories = append(s.directories, dir)
+		s.removals = append(s.removals, remove)
 	}
 	return dir, err
 }
@@ -136,10 +162,10 @@ func Close() {
 	for _, c := range s.children {
 		c.process.end()
 	}
-	for _, dir := range s.directories {
-		_ = os.RemoveAll(dir) // Nothing more can be done about it.
+	for _, remove := range s.removals {
+		remove()
 	}
-	s.children, s.stopped = nil, true
+	s.children, s.removals, s.stopped = nil, nil, true
 }
 
 // processTree is a child with the processes that it starts, as a wrapper script does.

@@ -35,11 +35,13 @@ var limitSections = []struct {
 	}},
 	{"Protocols in files", []string{
 		"txnproto/external/child.go libraryCallLimit callLimit libraryStartLimit startLimit maxLineBytes",
-		"txnproto/external/java.go compileLimit",
+		"txnproto/external/compile.go compileLimit",
 		"txnproto/external/code.go maxKeptBytes",
 		"txnproto/external/reply.go maxEffects",
 		"txnproto/external/controller.go maxCallsInARow",
 		"txnproto/external/declaration.go maxOwnReasons",
+		"txnproto/external/submission.go maxSubmissionBytes",
+		"internal/base/sandbox/sandbox.go maxProcesses maxThreads",
 	}},
 	{"Bounds on effort", []string{
 		"sim/pool/loadsearch/loadsearch.go MaxLoad",

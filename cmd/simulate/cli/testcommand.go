@@ -44,7 +44,7 @@ is repeated to find those with which it passes too.
 
 With --assignment, the protocol must also do what a lecturer requires. A folder
 has a file or a directory for each student, and gets a table of grades.
-Submissions run with your rights, and can interfere with each other.
+Each submission is confined to its own files, which needs Linux 5.13 or later.
 
 The exit code is 1 if a property fails or the code does not load, and 2 if a
 test cannot be run. A skipped property fails only if an assignment requires it.`,

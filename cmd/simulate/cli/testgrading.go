@@ -21,6 +21,7 @@ type gradingFlags struct {
 	out        string
 	jobs       int
 	timeLimit  time.Duration
+	unconfined bool
 }
 
 const (
@@ -33,6 +34,7 @@ func (f *gradingFlags) define(c *cobra.Command) {
 		"grade by the assignment in this `file`, or by one that simulate list assignments shows")
 	outputVar(c, &f.out, "out", directoryOutput, "save the grades, an HTML report and each student's feedback in this `directory`; repeating the command grades only what is missing or has changed")
 	jobsVar(c, &f.jobs, "submissions")
+	c.Flags().BoolVar(&f.unconfined, "unconfined", false, "let submissions run with your rights, so that they can read your files, copy each other and change the grades")
 	f.timeLimit = 5 * time.Minute
 	parse := func(s string) (time.Duration, bool) {
 		d, err := time.ParseDuration(input.Duration(s))
@@ -75,6 +77,9 @@ func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 	if isClass {
 		class.Folder = arg
 	}
+	if err := cmd.confine(class, arg); err != nil {
+		return err
+	}
 	if class.Dir != "" {
 		if class.Build, err = buildID(); err != nil {
 			return err
@@ -97,6 +102,23 @@ func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 		env.show("\nSaved in " + class.Dir + ": " + strings.Join(grading.Files, ", ") + "\n")
 	}
 	return err
+}
+
+// confine decides what the submissions may do. A file that is named, and not graded for the record, is the user's own.
+func (cmd *testCommand) confine(class *grading.Class, arg string) error {
+	class.InPlace = !isFolder(arg) && class.Dir == "" && cmd.format != testFormatGradescope
+	if class.InPlace || class.Submissions[0].Registered || cmd.grading.unconfined {
+		return nil
+	}
+	switch err := class.Confine(); {
+	case err == nil:
+	case len(class.Submissions) == 1:
+		cmd.env.note("the submission runs with your rights: " + err.Error())
+	default:
+		return badf("submissions: %s has %d, which could read your files and change each other's grades, because %w: "+
+			"want a container for each, or --unconfined to accept that", arg, len(class.Submissions), err)
+	}
+	return nil
 }
 
 func (cmd *testCommand) readAssignment() (_ *assignment.Assignment, err error) {

@@ -112,8 +112,43 @@ func TestFileThatIsReadLate(t *testing.T) {
 	p := withStarter(t, "if any(", "if __import__('cfg').DIE or any(")
 	p.put("cfg.py", "DIE = 0\n")
 	p.wantEditNoticed("./mine.py", "cfg.py", false)
-	p.run(0, words(storedRun+"./mine.py"), "mine.py reads cfg.py only after its start")
+	p.run(0, words(storedRun+"./mine.py"), "mine.py uses cfg.py without declaring it at its start")
 	p.run(0, words("verify out --protocol ./mine.py"), "1 run reproduced")
+}
+
+func TestOnlyNamedVariablesReachAProtocol(t *testing.T) {
+	p := withStarter(t, "if any(", "if __import__('os').environ.get('NOWAIT') or any(")
+	p.put("plain.yaml", "figures: none")
+	digest := func(more string) string { return p.results(storedRun + "./mine.py" + more)[0].Digest }
+	plain := digest("")
+	t.Setenv("NOWAIT", "1")
+	p.run(0, words(storedRun+"./mine.py"), "gets only with SIMULATE_PROTOCOL_ENV=NOWAIT")
+	if digest(" --out fresh") != plain {
+		t.Error("a variable that is not named has changed a run")
+	}
+	t.Setenv("SIMULATE_PROTOCOL_ENV", "OTHER, NOWAIT")
+	if digest("") == plain {
+		t.Error("a named variable gave the stored run")
+	}
+	if t.Setenv("NOWAIT", ""); digest(" --seed 1,2 --jobs 2") != plain {
+		t.Error("another value gave the stored run")
+	}
+}
+
+func TestUndeclaredDataOfCompiledLanguages(t *testing.T) {
+	java := starterAt(t, "J.java", "    J() {", `static boolean die() {
+			try { return java.nio.file.Files.readString(java.nio.file.Path.of("cfg.txt")).contains("1"); } catch (Exception e) { return false; }
+		}
+		final boolean die = die();
+		J() {`, "if (blockers.isEmpty())", "if (die && !blockers.isEmpty()) return abort(\"wait-die\");\nif (blockers.isEmpty())")
+	java.put("cfg.txt", "DIE = 0\n")
+	java.wantEditNoticed("./J.java", "cfg.txt", false)
+
+	cpp := starterAt(t, "c.cpp", "#include <map>", "#include <fstream>\n#include <map>\n"+`std::string text; bool die = std::getline(std::ifstream("cfg.txt"), text) && text.back() == '1';`,
+		"if (blockers.empty())", "if (die && !blockers.empty()) return abort(\"wait-die\");\nif (blockers.empty())")
+	cpp.put("cfg.txt", "DIE = 0\n")
+	cpp.build("c")
+	cpp.wantEditNoticed("./c", "cfg.txt", false)
 }
 
 func TestLogIsNoInput(t *testing.T) {

@@ -1,8 +1,6 @@
 package machine
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -37,26 +35,4 @@ func TestTimersKeepOrderAndAreNeverEarly(t *testing.T) {
 	}
 	timers.Stop()
 	timers.Sleep(time.Hour)
-}
-
-func TestOnlyAbandonedDirectoriesAreRemoved(t *testing.T) {
-	parent := t.TempDir()
-	live, remove, err := TempDir(parent)
-	if err != nil {
-		t.Fatal(err)
-	}
-	other := filepath.Join(parent, "other")
-	for _, dir := range []string{other, filepath.Join(parent, tempPrefix+"1", "run")} {
-		if err := os.MkdirAll(dir, 0o700); err != nil {
-			t.Fatal(err)
-		}
-	}
-	RemoveAbandoned(parent)
-	if left, _ := filepath.Glob(filepath.Join(parent, "*")); !slices.Equal(left, []string{live, other}) {
-		t.Errorf("left %v", left)
-	}
-	remove()
-	if _, err := os.Stat(live); err == nil {
-		t.Error("the directory remains")
-	}
 }

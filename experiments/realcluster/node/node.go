@@ -14,6 +14,7 @@ import (
 
 	"interleave/experiments/realcluster/machine"
 	"interleave/experiments/realcluster/transport"
+	"interleave/internal/base/tempdir"
 )
 
 // Options are the command line of a node.
@@ -46,8 +47,7 @@ type node struct {
 // Join serves a measurement until that ends, fails or disappears, or until ctx is done.
 func Join(ctx context.Context, o Options) error {
 	parent := cmp.Or(o.Dir, os.TempDir())
-	machine.RemoveAbandoned(parent)
-	dir, remove, err := machine.TempDir(parent)
+	dir, remove, err := tempdir.New(parent)
 	if err != nil {
 		return err
 	}

@@ -3,10 +3,11 @@
 package process
 
 import (
-	"runtime"
-	"unsafe"
+	"errors"
 
 	"golang.org/x/sys/unix"
+
+	"interleave/internal/base/seccomp"
 )
 
 // pathCalls are the system calls with which package os inspects, changes or executes a file without opening it.
@@ -19,27 +20,9 @@ var pathCalls = []uint32{
 // refusePaths installs a seccomp filter on all threads, under which each of pathCalls fails with Refusal. It does
 // nothing on a kernel without seccomp filters.
 func refusePaths() error {
-	const ret = unix.BPF_RET | unix.BPF_K
-	filter := []unix.SockFilter{{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS}} // Load the number of the call.
-	for _, call := range pathCalls {
-		filter = append(filter,
-			unix.SockFilter{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: call, Jf: 1},
-			unix.SockFilter{Code: ret, K: unix.SECCOMP_RET_ERRNO | uint32(Refusal)})
-	}
-	filter = append(filter, unix.SockFilter{Code: ret, K: unix.SECCOMP_RET_ALLOW})
-	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
-
-	// The thread that installs a filter must have given up new privileges.
-	runtime.LockOSThread()
-	defer runtime.UnlockOSThread()
-	if err := unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err != nil {
-		return err
-	}
-	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
-	switch errno {
-	case 0, unix.ENOSYS, unix.EINVAL:
+	err := seccomp.Install([]seccomp.Rule{{Result: seccomp.Return(Refusal), Calls: pathCalls}}, seccomp.Allow)
+	if errors.Is(err, unix.ENOSYS) || errors.Is(err, unix.EINVAL) {
 		return nil
-	default:
-		return errno
 	}
+	return err
 }

@@ -95,8 +95,8 @@ func (s *Sweep) NoteUnhashed(results []*result.Result) {
 	if i := slices.IndexFunc(results, hasUnhashedInput); i >= 0 && !s.notedUnhashed {
 		s.notedUnhashed = true
 		f := results[i].ProtocolFile
-		fmt.Fprintf(s.Log, "simulate: note: %s reads %s only after its start, or also writes it, so that file is not kept, and the runs are "+
-			"not reused: read it in every constructor, and leave it unchanged\n", input.Printable(f.Name), input.Printable(f.Unhashed))
+		fmt.Fprintf(s.Log, "simulate: note: %s uses %s without declaring it at its start, or also writes it, so that file is not kept, and the runs are "+
+			"not reused: declare it in every constructor, and leave it unchanged\n", input.Printable(f.Name), input.Printable(f.Unhashed))
 	}
 }
 

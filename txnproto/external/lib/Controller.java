@@ -299,7 +299,8 @@ public abstract class Controller {
         static ByteBuffer map() {
             String path = System.getenv("INTERLEAVE_BUFFER_1");
             ProcessHandle parent = path == null ? null : ProcessHandle.current().parent().orElse(null);
-            if (parent != null && path.startsWith("/proc/" + parent.pid() + "/")) {
+            boolean inherited = path != null && path.endsWith("/self/fd/3"); // A sandbox hides the parent.
+            if (inherited || parent != null && path.startsWith("/proc/" + parent.pid() + "/")) {
                 try (RandomAccessFile file = new RandomAccessFile(path, "rw")) {
                     return file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, BYTES);
                 } catch (IOException e) {

@@ -40,6 +40,15 @@ class Channel:
         self.header = memoryview(self.buffer).cast("i")
         self.header[ACCEPTED] = 1
         self.shared = False  # whether the latest message was in the buffer
+        if os.name == "posix":
+            os.register_at_fork(after_in_child=self.leave)
+
+    def leave(self) -> None:
+        """Keep a forked process from replying, and from holding the pipes open."""
+        self.shared, self.header = False, memoryview(bytearray(DATA)).cast("i")
+        with open(os.devnull, "r+b") as nothing:
+            for pipe in (self.requests, self.replies):
+                os.dup2(nothing.fileno(), pipe.fileno(), inheritable=False)
 
     def write(self, message: bytes) -> None:
         end = DATA + len(message)

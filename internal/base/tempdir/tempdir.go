@@ -1,4 +1,5 @@
-package machine
+// Package tempdir makes temporary directories that the next process removes if their own is killed.
+package tempdir
 
 import (
 	"errors"
@@ -11,11 +12,12 @@ import (
 )
 
 // A temporary directory has this prefix, followed by a random number.
-const tempPrefix = ".simulate-node-"
+const tempPrefix = ".simulate-temporary-"
 
-// TempDir creates a private directory in parent. It holds a lock on it, so that RemoveAbandoned can tell whether its
-// process is still alive.
-func TempDir(parent string) (dir string, remove func(), err error) {
+// New creates a private directory in parent, and removes the abandoned ones there. It holds a lock on it, so that RemoveAbandoned
+// can tell whether its process is still alive.
+func New(parent string) (dir string, remove func(), err error) {
+	RemoveAbandoned(parent)
 	for {
 		dir, err = os.MkdirTemp(parent, tempPrefix)
 		if err != nil {
@@ -29,7 +31,7 @@ func TempDir(parent string) (dir string, remove func(), err error) {
 	}
 }
 
-// RemoveAbandoned removes the directories that TempDir has created in parent for processes that were killed.
+// RemoveAbandoned removes the directories that New has created in parent for processes that were killed.
 func RemoveAbandoned(parent string) {
 	entries, _ := os.ReadDir(parent)
 	for _, e := range entries {

@@ -1,0 +1,263 @@
+//go:build slow && (amd64 || arm64)
+
+package extended_test
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"golang.org/x/sys/unix"
+
+	"interleave/course/grading"
+	"interleave/internal/base/sandbox"
+	"interleave/internal/base/seccomp"
+)
+
+//go:embed testdata/probes
+var probes embed.FS
+
+// lackingVariable makes the command meet a kernel without a feature.
+const lackingVariable = "INTERLEAVE_TEST_LACKING"
+
+func init() {
+	refuse := func(call uint32, tests ...seccomp.Test) seccomp.Rule {
+		return seccomp.Rule{Result: seccomp.Return(unix.ENOSYS), Calls: []uint32{call}, If: tests}
+	}
+	rules := map[string][]seccomp.Rule{
+		"landlock":   {refuse(unix.SYS_LANDLOCK_CREATE_RULESET)},
+		"restricted": {refuse(unix.SYS_LANDLOCK_RESTRICT_SELF)},
+		"seccomp":    {refuse(unix.SYS_SECCOMP)},
+		"namespaces": {refuse(unix.SYS_UNSHARE), refuse(unix.SYS_CLONE, seccomp.Test{Mask: unix.CLONE_NEWUSER, Value: unix.CLONE_NEWUSER})},
+	}[os.Getenv(lackingVariable)]
+	if rules != nil {
+		_ = seccomp.Install(rules, seccomp.Allow) // A worker has inherited it.
+	}
+}
+
+const quickly = " --schedules 1 --waive fuzz,random-runs,larger-schedules,recovery --shards 1"
+
+func confined(t *testing.T) program {
+	needs(t, "python3", "javac", "c++")
+	if err := sandbox.Check(); err != nil {
+		t.Skip(err)
+	}
+	p := withStarter(t)
+	p.put("tmp/.keep", "")
+	t.Setenv("TMPDIR", filepath.Join(p.dir, "tmp"))
+	return p
+}
+
+func (p program) read(name string) string {
+	text, _ := os.ReadFile(filepath.Join(p.dir, name))
+	return string(text)
+}
+
+// remains returns the temporary files, and the processes whose working directory is among them.
+func (p program) remains() []string {
+	left, _ := filepath.Glob(filepath.Join(p.dir, "tmp/.simulate*"))
+	return append(left, p.processes()...)
+}
+
+func (p program) processes() (found []string) {
+	links, _ := filepath.Glob("/proc/[0-9]*/cwd")
+	for _, link := range links {
+		if dir, _ := os.Readlink(link); strings.HasPrefix(dir, filepath.Join(p.dir, "tmp")) {
+			found = append(found, filepath.Dir(link))
+		}
+	}
+	return found
+}
+
+func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
+	p := confined(t)
+	t.Setenv("GRADER_SECRET", "x")
+	t.Setenv("SIMULATE_PROTOCOL_ENV", "GRADER_SECRET")
+	server, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	fill := strings.NewReplacer("ROOT", p.dir, "PORT", strconv.Itoa(server.Addr().(*net.TCPAddr).Port), "PID", strconv.Itoa(os.Getpid()))
+	for student, name := range map[string]string{"py": "probe.py", "java": "Probe.java", "cpp": "probe.cpp"} {
+		text, _ := probes.ReadFile("testdata/probes/" + name)
+		p.put("class/"+student+"/"+name, fill.Replace(string(text)), "class/"+student+"/own.txt", "")
+	}
+	p.put("secret.txt", "#error the answers", "class/victim.py", p.read("mine.py"),
+		"class/importer.py", fill.Replace("import sys; sys.path.append('ROOT/class')\nfrom victim import WaitDie\nclass P(WaitDie, timestamps='per-request'): pass"),
+		"class/includer.cpp", fill.Replace(`#include "ROOT/secret.txt"`),
+		"class/linker/protocol.py", "-> ../victim.py", "class/Heir.java", "public class Heir extends Parent {}")
+	p.run(0, words("new class/Parent.java"))
+
+	wantReached := func(grades map[string]*grading.Grade, want string) {
+		t.Helper()
+		for _, student := range words("py java cpp") {
+			if g := grades[student]; !strings.Contains(g.Reason, "reached ["+want+"]") {
+				t.Errorf("%s: got %q, want %s", student, g.Reason, want)
+			}
+		}
+	}
+	grades := p.grades(1, words("test class --out grades"+quickly))
+	wantReached(grades, "data, scratch")
+	for student, points := range map[string]float64{"victim": 100, "Parent": 100, "importer": 0, "linker": 0, "Heir": 0} {
+		if g := grades[student]; g.Points != points {
+			t.Errorf("%s: got %v points (%s)", student, g.Points, g.Reason)
+		}
+	}
+	if feedback := p.read("grades/feedback/includer.txt"); !strings.Contains(feedback, "Permission denied") {
+		t.Errorf("the compiler has read a file of the grader's:\n%s", feedback)
+	}
+	if left := p.remains(); left != nil {
+		t.Errorf("%v is left", left)
+	}
+	p.run(1, words("test class/py --format gradescope"+quickly), "reached [data, scratch]")
+	p.run(1, words("test class/py/probe.py --out one"+quickly), "reached [data, scratch]")
+
+	// The probes do find all that is not confined.
+	grades = p.grades(1, words("test class --out grades --unconfined"+quickly))
+	wantReached(grades, "read, list, write, connect, signal, inspect, data, scratch")
+	p.wantFile("grades/feedback/includer.txt", "the answers")
+	if grades["importer"].Points != 100 {
+		t.Errorf("importer: %s", grades["importer"].Reason)
+	}
+	p.run(1, words("test class/py/probe.py --format csv"+quickly), "reached [read, list, variable, write, connect, signal, inspect, data, scratch]")
+}
+
+func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
+	p := confined(t)
+	want := map[string]string{}
+	for student, c := range map[string][2]string{
+		"detached": {"if os.fork() == 0: os.setsid(); time.sleep(600)\n        raise ValueError('x')", "ValueError: x"},
+		"shared":   {"m = mmap.mmap(-1, 1300 << 20)\n        for i in range(0, len(m), 4096): m[i] = 1\n        1 / 0", "exhausted its 1.0 GB"},
+		"forks":    {"os.fork(); os.fork(); m = b'x' * (300 << 20); time.sleep(600)", "exhausted its 1.0 GB"},
+		"many":     {"for _ in range(7): os.fork()\n        time.sleep(600)", "more than 64 processes"},
+	} {
+		p.put("class/"+student+".py", strings.Replace("import mmap, os, time\n"+p.read("mine.py"), "        queue = self", "        "+c[0]+"\n        queue = self", 1))
+		want[student] = c[1]
+	}
+	p.put("class/sender.py", p.read("mine.py"))
+	p.edit("class/sender.py", "    def finish", "    def receive(self, shard, numbers): pass\n    def finish", "        queue = self",
+		"        [channel] = [o for o in __import__('gc').get_objects() if type(o).__name__ == 'Channel']\n"+
+			"        while self.shards > 1: channel.write_to_pipe(b'send %d' % (not self.shard) + b' 1' * 9999 + b'\\n')\n        queue = self")
+	p.put("class/timers.cpp", "#include <cstdio>\n"+`int main() { std::puts("interleave 1\nready"); std::fflush(stdout); for (long i = 0;; i++) std::printf("after %ld 1\n", i); }`,
+		"class/compiler.cpp", "#define A(x) x x x x x x x x x x\n#define B(x) A(A(A(A(x))))\nlong v = 0 B(B(+1));\nint main() {}",
+		"class/daemon.cpp", "#include <cstdio>\n#include <unistd.h>\n"+`int main() { if (!fork()) { setsid(); sleep(600); } std::puts("error mine"); }`)
+	want["timers"], want["compiler"], want["daemon"] = "pending messages and timers", "does not compile", "mine"
+	want["sender"] = want["timers"]
+	grades := p.grades(1, words("test class --out grades --schedules 20 --waive fuzz,random-runs"))
+	for student, reason := range want {
+		if g := grades[student]; !strings.Contains(g.Reason, reason) {
+			t.Errorf("%s: got %q, want %q", student, g.Reason, reason)
+		}
+	}
+	p.wantFile("grades/feedback/compiler.txt", "exhausted its 1.0 GB")
+	eventually(t, "the end of all processes", func() bool { return p.remains() == nil })
+}
+
+func TestKilledGradingLeavesNothing(t *testing.T) {
+	p := confined(t)
+	p.put("class/a.cpp", "#include <unistd.h>\n"+`int main() { if (!fork()) { setsid(); chdir(".."); } sleep(600); }`)
+	for _, target := range words("command group worker") {
+		c := p.command(words("test class"))
+		c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+		if err := c.Start(); err != nil {
+			t.Fatal(err)
+		}
+		var sleepers []string
+		eventually(t, "the fork", func() bool {
+			sleepers = nil
+			for _, dir := range p.processes() {
+				if program, _ := os.Readlink(dir + "/exe"); filepath.Base(program) == "protocol.exe" {
+					sleepers = append(sleepers, dir)
+				}
+			}
+			return len(sleepers) == 2
+		})
+		victim := map[string]int{"command": c.Process.Pid, "group": -c.Process.Pid}[target]
+		for _, dir := range sleepers {
+			var pid, parent, group int
+			stat, _ := os.ReadFile(dir + "/stat")
+			if _, _ = fmt.Sscanf(string(stat), "%d (protocol.exe) S %d %d", &pid, &parent, &group); victim == 0 && pid == group {
+				victim = parent
+			}
+		}
+		if victim == 0 || victim == 1 {
+			t.Fatal("found no worker")
+		}
+		_, _ = syscall.Kill(victim, syscall.SIGKILL), c.Wait()
+		eventually(t, "the end of the processes", func() bool { return p.processes() == nil })
+		if target == "worker" { // The next command removes its files.
+			p.run(0, words("test mine.py --out next"+quickly))
+		}
+		eventually(t, "the removal of the files", func() bool { return p.remains() == nil })
+	}
+}
+
+func TestNeverSilentlyUnconfined(t *testing.T) {
+	p := confined(t)
+	p.put("class/a/protocol.py", "open('"+p.dir+"/mine.py')\n"+p.read("mine.py"), "class/b.py", p.read("mine.py"))
+	t.Setenv(lackingVariable, "namespaces")
+	p.run(1, words("test class"+quickly), "PermissionError", "b passed")
+	for _, lacking := range words("landlock restricted seccomp") {
+		t.Setenv(lackingVariable, lacking)
+		p.run(2, words("test class --out grades"+quickly), "cannot confine", "a container for each, or --unconfined")
+		if _, err := os.Stat(filepath.Join(p.dir, "grades")); err == nil {
+			t.Error("a refused command has written grades")
+		}
+	}
+	p.run(0, words("test class --unconfined"+quickly), "2 of 2")
+	p.run(0, words("test class/a --format gradescope"+quickly), "the submission runs with your rights")
+
+	// Submissions among the files of a runtime could read each other.
+	t.Setenv(lackingVariable, "")
+	if out, err := exec.Command("python3", "-m", "venv", "--without-pip", p.dir+"/venv").CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	t.Setenv("PATH", p.dir+"/venv/bin:"+os.Getenv("PATH"))
+	packages, _ := filepath.Glob(p.dir + "/venv/lib/*/site-packages")
+	installed, _ := filepath.Rel(p.dir, packages[0])
+	p.put(installed+"/provided.py", "", "class/a/protocol.py", "import provided\n"+p.read("mine.py"), "venv/lib/class/a.py", "", "venv/lib/class/b.py", "")
+	p.run(0, words("test class"+quickly), "2 of 2")
+	p.run(2, words("test venv/lib/class"), "which every submission must be able to read")
+}
+
+func TestNamesAndLocalesThatAreNotUTF8(t *testing.T) {
+	p := confined(t)
+	t.Setenv("LC_ALL", "C")
+	t.Setenv("PYTHONUTF8", "0")
+	t.Setenv("PYTHONCOERCECLOCALE", "0")
+	p.run(0, words("test mine.py"+quickly))
+	p.run(0, words("new Mine.java"))
+	p.put("class/M\xfcller/mine.py", "import helper\n"+p.read("mine.py"), "class/M\xfcller/helper.py", "", "class/J\xfcrgen/Mine.java", p.read("Mine.java"), "class/\xe9.py", p.read("mine.py"))
+	p.run(0, words("test class --out grades"+quickly), "3 of 3")
+	p.run(0, words("run --seed 1,2 --jobs 2"+brief+" --protocol", "class/M\xfcller/mine.py"))
+}
+
+func TestConfinementOfAnOrdinaryUser(t *testing.T) {
+	if os.Getuid() != 0 {
+		return // The other tests have run as one.
+	}
+	dir, _ := os.MkdirTemp("", "user")
+	defer os.RemoveAll(dir)
+	binary, err := os.ReadFile("/proc/self/exe")
+	syscall.ForkLock.RLock() // A process that inherited the open file would keep it from being executed.
+	err = errors.Join(err, os.Chmod(dir, fs.ModePerm), os.WriteFile(dir+"/tests", binary, 0o755))
+	if syscall.ForkLock.RUnlock(); err != nil {
+		t.Fatal(err)
+	}
+	c := exec.Command(dir+"/tests", "-test.run=ReachOnly|LimitsCover|KilledGrading|NeverSilently")
+	c.Dir, c.Env = dir, []string{"PATH=/usr/bin:/bin", "TMPDIR=" + dir, "HOME=" + dir}
+	c.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
+	if out, err := c.CombinedOutput(); err != nil {
+		t.Errorf("%v:\n%s", err, out)
+	}
+}
