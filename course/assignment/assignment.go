@@ -31,14 +31,15 @@ import (
 
 // Assignment is a valid file, with the flags applied.
 type Assignment struct {
-	Source    Source
-	Title     string
-	Isolation history.Level
-	Scope     property.Scope
-	Required  []string // the properties that may not be skipped
-	Cases     []Case
-	Goal      metric.Conjunction
-	RankedBy  rank.By // the metric of the leaderboard
+	Source      Source
+	Title       string
+	Description string // the task, as plain text with line feeds
+	Isolation   history.Level
+	Scope       property.Scope
+	Required    []string // the properties that may not be skipped
+	Cases       []Case
+	Goal        metric.Conjunction
+	RankedBy    rank.By // the metric of the leaderboard
 
 	run         ast.Node // the settings of the simulations, or nil
 	choosesKeys bool     // run has defaultKeys

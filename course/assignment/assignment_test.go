@@ -143,6 +143,21 @@ func TestErrorsHaveTheirLine(t *testing.T) {
 	}
 }
 
+func TestDescription(t *testing.T) {
+	for text, want := range map[string]string{
+		"title: x\n# A remark.":                                   "",
+		"description: Lock <b>rows</b>.":                          "Lock <b>rows</b>.",
+		"description: |\r\n  One.\r\n\r\n  - Two: #2\r\n":         "One.\n\n- Two: #2",
+		"# A remark.\ndescription: >\n  One\n  line.":             "One line.",
+		"# One\r\n# line.\r\n#\r\n# Two.\r\ntitle: x # A remark.": "One line.\n\nTwo.",
+		`description: "a\e[2Jb"`:                                  `a\x1b[2Jb`,
+	} {
+		if got := parse(t, text).Description; got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
+
 func TestFlagsNarrowTheFile(t *testing.T) {
 	text := "shards: 3\nwaive: fuzz, costs\nisolation: Read Committed\nrun: {seed: 1..2}"
 	a, err := Source{Name: "a.yaml", Text: []byte(text), Flags: property.Scope{Shards: 1, Waived: []string{"costs"}}}.Parse()

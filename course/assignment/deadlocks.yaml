@@ -1,7 +1,8 @@
-# Implement strict two-phase locking on a single node. Let every conflicting
-# request wait. Find the cycles of the waits-for graph, and abort one member of
-# each, with the reason "deadlock".
 title: Deadlock detection on one node
+description: >
+  Implement strict two-phase locking on a single node. Let every conflicting
+  request wait. Find the cycles of the waits-for graph, and abort one member
+  of each, with the reason "deadlock".
 shards: 1
 points: {properties: 20, schedules: 80}
 schedules:

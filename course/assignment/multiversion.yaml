@@ -1,7 +1,8 @@
-# Implement multiversion timestamp ordering, and declare versions="by-start". A
-# read returns the newest version that is not younger than its transaction. A
-# write aborts if a younger transaction has read an earlier version.
 title: Multiversion timestamp ordering
+description: >
+  Implement multiversion timestamp ordering, and declare versions="by-start".
+  A read returns the newest version that is not younger than its transaction.
+  A write aborts if a younger transaction has read an earlier version.
 points: {properties: 40, schedules: 60}
 schedules:
   - title: A late read gets an older version.

@@ -1,7 +1,8 @@
-# Implement optimistic concurrency control with backward validation. Grant every
-# operation at once. At its commit, abort a transaction if something that it has
-# read was overwritten since.
 title: Optimistic validation
+description: >
+  Implement optimistic concurrency control with backward validation. Grant
+  every operation at once. At its commit, abort a transaction if something
+  that it has read was overwritten since.
 points: {properties: 40, schedules: 60}
 schedules:
   - title: A read ignores an uncommitted write.

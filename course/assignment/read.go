@@ -34,10 +34,12 @@ func (s Source) Parse() (*Assignment, error) {
 	} else if body == nil {
 		return nil, fmt.Errorf("%s is empty: want at least a title", s.Name)
 	}
+	a.Description = openingComment(s.Text)
 	r := reader{a}
 	// The keys are read in this order, in which each depends only on earlier ones.
 	return a, r.mapping(body, []key{
 		{"title", r.title},
+		{"description", r.description},
 		{"isolation", r.isolation},
 		{"shards", r.shards},
 		{"waive", r.waive},
@@ -153,6 +155,24 @@ func title(n ast.Node) (string, error) {
 func (r reader) title(n ast.Node) (err error) {
 	r.Title, err = title(n)
 	return err
+}
+
+func (r reader) description(n ast.Node) error {
+	text, err := scalar(n)
+	r.Description = input.PrintableLines(text)
+	return err
+}
+
+// openingComment returns the first comment of a file as paragraphs. It is the task, unless there is a description.
+func openingComment(file []byte) string {
+	var text strings.Builder
+	for line := range strings.Lines(strings.TrimLeft(string(file), "\ufeff\r\n")) {
+		if !strings.HasPrefix(line, "#") {
+			break
+		}
+		text.WriteString(cmp.Or(strings.TrimSpace(strings.TrimLeft(line, "#")), "\n") + " ")
+	}
+	return input.PrintableLines(strings.TrimSpace(strings.ReplaceAll(text.String(), " \n ", "\n\n")))
 }
 
 func (r reader) isolation(n ast.Node) error {

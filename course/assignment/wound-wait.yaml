@@ -1,7 +1,8 @@
-# Implement strict two-phase locking with wound-wait. An older transaction kills
-# the younger ones in its way at once, with the reason "wounded". A younger one
-# waits. A retry keeps its age.
 title: Wound-wait
+description: >
+  Implement strict two-phase locking with wound-wait. An older transaction
+  kills the younger ones in its way at once, with the reason "wounded". A
+  younger one waits. A retry keeps its age.
 require: [starvation]
 points: {properties: 20, schedules: 60, goal: 20}
 schedules:
