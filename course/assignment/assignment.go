@@ -3,6 +3,7 @@
 //
 //	isolation    the protocol declares the required level, or a stronger one
 //	schedule-N   a schedule ends as expected; see expectation.go
+//	own-work     it is not the unchanged starter; see credit.go
 //	run          the simulations pass their checks
 //	goal         they meet the conditions, as under --require
 //
@@ -44,6 +45,8 @@ type Assignment struct {
 	run         ast.Node // the settings of the simulations, or nil
 	choosesKeys bool     // run has defaultKeys
 	points      points
+	creditsAll  bool
+	baselines   func() []baseline
 }
 
 // Case is a schedule with its expected outcome.

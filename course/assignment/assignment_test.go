@@ -38,6 +38,8 @@ func TestExpectations(t *testing.T) {
 		{"2pl", deadlock, "T2 never waits", ""},
 		{"2pl-nowait", conflict, "either T1 waits or dies, T2 commits", ""},
 		{"2pl-waitdie", conflict, "T1 blocks and then commits, both commit, no one is aborted", ""},
+		{"2pl-nowait", conflict, "T1 waits", "T1 aborts (no-wait) without waiting: want T1 waits"},
+		{"2pl-nowait", conflict, "T1 does not wait", ""},
 		{"2pl-nowait", conflict, "all commit", "T1 aborts (no-wait): want T1 commits"},
 		{"2pl-nowait", "w1(x) r2(x)", "T2 reads x from T1", "T2 does not get to read x: want T2 reads x from T1"},
 		{"2pl", "w1(x) a1 r2(x)", "T1 aborts, T2 reads the initial x, nobody aborts", ""},
@@ -133,6 +135,7 @@ func TestErrorsHaveTheirLine(t *testing.T) {
 		"goal: p99 < 1s":                                                "1:1: goal: it applies to simulations",
 		run + "goal: speed > 1":                                         `2:7: goal: "speed > 1" is not allowed`,
 		run + "goal: missed < 1%":                                       "only with a deadline",
+		"credit: some":                                                  `1:1: credit: "some" is not allowed: want added or all`,
 		"points: -1":                                                    `points: "-1" is not allowed`,
 		"points: {goal: 1}":                                             "1:10: goal: the assignment has none",
 		run + "goal: p99 < 1s\npoints: {goal: 1}":                       "3:1: points: want a number for each of properties, goal",
@@ -208,7 +211,7 @@ func TestWhatFailsAndWhatItCosts(t *testing.T) {
 		{"2pl", two + run + "goal: throughput > 1, p99 < 1us\npoints: {properties: 1, schedules: 2, goal: 4}", "[goal] 3"},
 		{"2pl-nowait", two + run + "goal: throughput > 1\npoints: {properties: 1, schedules: 2, goal: 4}", "[schedule-1] 2"},
 	} {
-		if got := fmt.Sprint(failures(t, c.protocol, c.text)); got != c.want {
+		if got := fmt.Sprint(failures(t, c.protocol, "credit: all\n"+c.text)); got != c.want {
 			t.Errorf("%v: got %s", c, got)
 		}
 	}

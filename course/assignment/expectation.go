@@ -272,6 +272,9 @@ func (f fact) observe(r *stepwise.Result) (holds bool, observed string) {
 	switch f.kind {
 	case waits:
 		actual := fact{txn: f.txn, kind: waits, negated: !hasWaited(r, f.txn)}
+		if aborted, how := (fact{txn: f.txn, kind: aborts}).observe(r); aborted && actual.negated {
+			return actual == f, how + " without waiting"
+		}
 		return actual == f, actual.String()
 	case aborts, commits:
 		end := r.Transactions[slices.IndexFunc(r.Transactions, func(t stepwise.Txn) bool { return t.Txn == f.txn })]

@@ -39,22 +39,19 @@ func (a *Assignment) pointsOf(part string) float64 {
 	return a.points.total / float64(len(a.partNames()))
 }
 
-// Item earns all of its points or none. The properties are one item, because a protocol is not partly correct.
+// Item passes or fails as a whole. The properties are one item, because a protocol is not partly correct.
 type Item struct {
 	Name    string
 	Title   string // may be ""
 	Worth   float64
 	Passed  bool
 	Results []prototest.Result
+
+	earned float64
 }
 
 // Points returns those that the item has earned.
-func (i Item) Points() float64 {
-	if !i.Passed {
-		return 0
-	}
-	return i.Worth
-}
+func (i Item) Points() float64 { return i.earned }
 
 // Items divides the results of a test. An item that was not tested has no results, and has not passed.
 func (a *Assignment) Items(results []prototest.Result) []Item {
@@ -78,6 +75,7 @@ func (a *Assignment) Items(results []prototest.Result) []Item {
 		}
 		items[i].Passed = has(prototest.Passed) && !has(prototest.Failed)
 	}
+	a.credit(items)
 	return items
 }
 

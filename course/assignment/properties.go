@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/experiments/prototest"
@@ -17,6 +18,7 @@ import (
 // The properties that an assignment adds, apart from its schedules. Grading scripts use their names.
 const (
 	propertyIsolation = "isolation"
+	propertyOwnWork   = "own-work"
 	propertyRun       = "run"
 	propertyGoal      = "goal"
 )
@@ -38,7 +40,7 @@ func (a *Assignment) Apply(ctx context.Context, t *prototest.Test) *Simulation {
 		})
 	}
 	m := &Simulation{Assignment: a, Engine: t.Engine, Protocol: name}
-	t.Further = append(t.Further, m.properties(ctx)...)
+	t.Further = slices.Concat(t.Further, a.ownWork(name), m.properties(ctx))
 	return m
 }
 

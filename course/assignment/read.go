@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/goccy/go-yaml/ast"
 
@@ -24,7 +25,7 @@ import (
 // Parse validates the source. An error begins with its name, line and column.
 func (s Source) Parse() (*Assignment, error) {
 	a := &Assignment{Source: s, Isolation: history.Serializable, Scope: s.Flags, points: points{total: defaultPoints}}
-	a.Scope.Waived = slices.Clone(a.Scope.Waived)
+	a.Scope.Waived, a.baselines = slices.Clone(a.Scope.Waived), sync.OnceValue(a.findBaselines)
 	if s.Name == "" {
 		return a, nil
 	}
@@ -48,6 +49,7 @@ func (s Source) Parse() (*Assignment, error) {
 		{"run", r.runSettings},
 		{"goal", r.goal},
 		{"points", r.allotPoints},
+		{"credit", r.chooseCredit},
 	})
 }
 
@@ -342,4 +344,13 @@ func readPoints(n ast.Node) (float64, error) {
 		return x, nil
 	}
 	return 0, fmt.Errorf("%.40q is not allowed: want a number from 0 to %d", text, most)
+}
+
+func (r reader) chooseCredit(n ast.Node) error {
+	text, err := scalar(n)
+	choice := input.Choice(text, []string{creditAdded, creditAll})
+	if r.creditsAll = choice == creditAll; err == nil && !r.creditsAll && choice != creditAdded {
+		return fmt.Errorf("%.40q is not allowed: want %s or %s", text, creditAdded, creditAll)
+	}
+	return err
 }

@@ -155,7 +155,7 @@ func (m *Simulation) properties(ctx context.Context) (all []property.Property) {
 		all = append(all, property.Property{Name: propertyRun, Help: "its simulations pass their checks", NeedsPass: true, Check: check})
 	}
 	if goal := m.Assignment.Goal; goal != nil {
-		all = append(all, property.Property{Name: propertyGoal, Help: goal.String(), NeedsPass: true, Check: m.checkGoal})
+		all = append(all, property.Property{Name: propertyGoal, Help: goal.String(), NeedsPass: true, Check: func() *property.Failure { return m.checkGoal(ctx) }})
 	}
 	return all
 }
@@ -182,7 +182,12 @@ func (m *Simulation) execute(ctx context.Context) *property.Failure {
 	return nil
 }
 
-func (m *Simulation) checkGoal() *property.Failure {
+func (m *Simulation) checkGoal(ctx context.Context) *property.Failure {
+	if m.Results == nil { // It is the only property.
+		if f := m.execute(ctx); f != nil {
+			return f
+		}
+	}
 	var missed []string
 	var details string
 	for _, condition := range m.Assignment.Goal {

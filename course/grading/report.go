@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/course/assignment"
 	"interleave/experiments/prototest"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
@@ -32,7 +33,11 @@ func (g *Grade) Conclusion() string {
 	if e := g.Entry; e != nil {
 		text += ", with " + e.variant.By.Metric().Title() + " " + ranktext.ValueText(e.variant)
 	}
-	return text + "\n"
+	var note layout.Text
+	if why := assignment.CreditNote(g.items); why != "" {
+		note.Wrap("", why)
+	}
+	return text + "\n" + note.String()
 }
 
 func lines(results []prototest.Result) (text string) {

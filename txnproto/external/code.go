@@ -45,7 +45,7 @@ func (p *program) readCode() (map[string]string, error) {
 		p.Hash = (&code{main: p.Failure + string(text)}).hash()
 		return map[string]string{filepath.Base(p.Path): withoutCarriageReturns(text)}, nil
 	case p.text != nil:
-		p.Hash = (&code{main: *p.text}).hash()
+		p.Hash, p.isStarter = (&code{main: *p.text}).hash(), IsStarter(p.Path, *p.text)
 		return map[string]string{filepath.Base(p.Path): *p.text}, nil
 	}
 	main, err := os.ReadFile(p.Path)
@@ -53,6 +53,7 @@ func (p *program) readCode() (map[string]string, error) {
 		return nil, fmt.Errorf("protocol: %w", err)
 	}
 	c := &code{path: p.Path, main: string(main), sources: map[string]string{}, kept: map[string]string{}}
+	p.isStarter = IsStarter(p.Path, c.main)
 	if p.workspace != nil { // No run of it is stored, and this process must not open what a submission names.
 		p.Hash = c.hash()
 		return nil, nil

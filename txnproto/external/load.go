@@ -196,7 +196,7 @@ func (p *program) describe(probe bool) (_ *txnproto.Protocol, err error) {
 		return nil, err
 	}
 	file := &protofile.File{
-		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources, Failure: p.Failure,
+		Name: p.Name, Path: p.Path, Hash: p.Hash, Sources: sources, Failure: p.Failure, IsStarter: p.isStarter,
 		Scans: p.declared.has(methodScan), Recovers: p.declared.has(methodRecover), Prepares: p.declared.has(methodPrepare),
 	}
 	if undeclared := p.undeclaredData(sources); undeclared != "" {

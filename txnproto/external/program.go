@@ -27,6 +27,7 @@ type program struct {
 	language  *language
 	text      *string // the code of an editor, which has no file; otherwise nil
 	declared  *declaration
+	isStarter bool
 	polls     bool       // see Inherit
 	output    *os.File   // receives what the child prints; nil discards it
 	workspace *workspace // of a submission that runs as a copy; otherwise nil

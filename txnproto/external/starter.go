@@ -3,6 +3,7 @@ package external
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"interleave/internal/base/lazyregexp"
@@ -46,4 +47,21 @@ func NewStarter(path string) (*Starter, error) {
 		s.Build, s.Protocol = buildCommand(path), executableOf(path)
 	}
 	return s, nil
+}
+
+var (
+	commentOrSpace = lazyregexp.New(`(?s:""".*?"""|/\*.*?\*/)|(?:#|//).*|[\s\x{FEFF}]`)
+	className      = lazyregexp.New(`(?m)^(?:public )?(?:class|struct) (\w+)`)
+)
+
+// IsStarter reports whether the text of a file is the starter's, apart from its comments, its spaces and the name of its class.
+func IsStarter(path, text string) bool {
+	bare := func(code string) string {
+		if found := className().FindStringSubmatch(code); found != nil {
+			code = regexp.MustCompile(`\b`+found[1]+`\b`).ReplaceAllString(code, "")
+		}
+		return commentOrSpace().ReplaceAllString(code, "")
+	}
+	l := languageOf(path)
+	return l != executable && bare(text) == bare(libraryFile(l.starterName))
 }

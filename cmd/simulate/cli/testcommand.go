@@ -136,6 +136,13 @@ func (cmd *testCommand) test(c *cobra.Command, name string) (*prototest.Report, 
 	test.Only, test.Search, test.SuggestsDeclarations = cmd.only, cmd.search(), cmd.only == ""
 	test.Engine, test.Program = env.engine, env.program.invocation
 	test.Progress = status.Show
+	if cmd.grading.assignment != "" { // With --only, which earns no points.
+		a, err := cmd.readAssignment()
+		if err != nil {
+			return nil, badf("assignment: %w", err)
+		}
+		a.Apply(c.Context(), test)
+	}
 	return test.Run(c.Context(), func(r prototest.Result) { cmd.showResult(status, r) })
 }
 

@@ -55,13 +55,14 @@ func isFolder(arg string) bool {
 
 // grades reports whether the command grades, and does not only test.
 func (cmd *testCommand) grades(c *cobra.Command, arg string) bool {
-	return isFolder(arg) || cmd.format == testFormatCSV || cmd.format == testFormatGradescope || len(givenFlags(c, "assignment", "out", "time-limit")) > 0
+	return isFolder(arg) || cmd.format == testFormatCSV || cmd.format == testFormatGradescope || len(givenFlags(c, "out", "time-limit")) > 0 ||
+		cmd.grading.assignment != "" && cmd.only == ""
 }
 
 func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 	env, isClass := cmd.env, isFolder(arg) && cmd.format != testFormatGradescope
 	if given := givenFlags(c, "only", "param"); len(given) > 0 {
-		return badf("%s: does not apply to grading, which tests all properties with the default parameters: want a single protocol without --assignment", given[0])
+		return badf("%s: does not apply to grading, which tests all properties with the default parameters: want a single protocol that is not graded", given[0])
 	}
 	class := &grading.Class{
 		Search: cmd.search(), ForAuthor: !isFolder(arg), Jobs: cmd.grading.jobs, TimeLimit: cmd.grading.timeLimit, Dir: cmd.grading.out,

@@ -36,6 +36,8 @@ type File struct {
 	// Sources has the text of its code and data by relative path, with slashes. For a compiled program, it has
 	// only the source that is beside it and up to date, if any.
 	Sources map[string]string
+	// IsStarter is set if its code is that of simulate new.
+	IsStarter bool
 	// Scans, Recovers and Prepares say which of the optional methods it has.
 	Scans, Recovers, Prepares bool
 	// UndeclaredTimestamps is set if the protocol draws timestamps that it does not declare, because it was found to use them.
