@@ -35,10 +35,13 @@ var ownCalls = []uint32{
 // refusedCalls fail with EPERM, unless an earlier rule allows them. Any other call fails with ENOSYS, as on an old kernel, so
 // that a library falls back on one that is allowed.
 var refusedCalls = []uint32{
-	unix.SYS_OPENAT, unix.SYS_MKDIRAT, unix.SYS_SYMLINKAT, unix.SYS_LINKAT, unix.SYS_TRUNCATE, unix.SYS_FCHMOD, unix.SYS_FCHMODAT,
-	unix.SYS_FCHOWN, unix.SYS_FCHOWNAT, unix.SYS_UTIMENSAT, unix.SYS_SOCKET, unix.SYS_SOCKETPAIR, unix.SYS_KILL, unix.SYS_TGKILL,
+	unix.SYS_OPENAT, unix.SYS_MKDIRAT, unix.SYS_SYMLINKAT, unix.SYS_LINKAT, unix.SYS_TRUNCATE,
+	unix.SYS_FCHOWN, unix.SYS_FCHOWNAT, unix.SYS_SOCKET, unix.SYS_SOCKETPAIR, unix.SYS_KILL, unix.SYS_TGKILL,
 	unix.SYS_PTRACE, unix.SYS_PRLIMIT64, unix.SYS_FCNTL,
 }
+
+// ignoredCalls succeed without an effect, since a copy of a file, or the start of a process, makes them in passing.
+var ignoredCalls = []uint32{unix.SYS_SETSID, unix.SYS_SETPGID, unix.SYS_FCHMOD, unix.SYS_FCHMODAT, unix.SYS_UTIMENSAT}
 
 // rules returns the filter of a program whose process, and so whose process group, has the number pid.
 func rules(pid int) []seccomp.Rule {
@@ -76,7 +79,8 @@ func rules(pid int) []seccomp.Rule {
 		allowValues(unix.SYS_FCNTL, 1, unix.F_DUPFD, unix.F_DUPFD_CLOEXEC, unix.F_GETFD, unix.F_SETFD, unix.F_GETFL, unix.F_SETFL,
 			unix.F_GETLK, unix.F_SETLK, unix.F_SETLKW),
 		[]seccomp.Rule{
-			{Result: seccomp.Return(0), Calls: []uint32{unix.SYS_SETSID, unix.SYS_SETPGID}},
+			{Result: seccomp.Return(0), Calls: slices.Concat(ignoredCalls, olderIgnoredCalls)},
+			{Result: seccomp.Return(unix.ENOTSUP), Calls: []uint32{unix.SYS_LISTXATTR, unix.SYS_LLISTXATTR, unix.SYS_FLISTXATTR}},
 			{Result: seccomp.Return(unix.ENOTTY), Calls: []uint32{unix.SYS_IOCTL}},
 			{Result: seccomp.Return(unix.EPERM), Calls: slices.Concat(refusedCalls, olderRefusedCalls)},
 		})

@@ -11,5 +11,6 @@ var (
 		unix.SYS_RENAME, unix.SYS_DUP2, unix.SYS_PIPE, unix.SYS_POLL, unix.SYS_SELECT, unix.SYS_EPOLL_WAIT, unix.SYS_FORK, unix.SYS_VFORK,
 		unix.SYS_GETPGRP, unix.SYS_TIME, unix.SYS_ALARM, unix.SYS_PAUSE,
 	}
-	olderRefusedCalls = []uint32{openCall, mkdirCall, unix.SYS_SYMLINK, unix.SYS_LINK, unix.SYS_CHMOD, unix.SYS_CHOWN}
+	olderRefusedCalls = []uint32{openCall, mkdirCall, unix.SYS_SYMLINK, unix.SYS_LINK, unix.SYS_CHOWN}
+	olderIgnoredCalls = []uint32{unix.SYS_CHMOD}
 )

@@ -54,6 +54,19 @@ func open(path string, flags int) func() error {
 	return func() error { return only(unix.Open(path, flags, 0o600)) }
 }
 
+// changes makes a probe fail unless it has an effect on the secret's mode or time.
+func changes(probe func() error) func() error {
+	return func() error {
+		var before, after unix.Stat_t
+		if err := errors.Join(unix.Stat(secret, &before), probe(), unix.Stat(secret, &after)); err != nil {
+			return err
+		} else if before.Mode == after.Mode && before.Mtim == after.Mtim {
+			return unix.EPERM
+		}
+		return nil
+	}
+}
+
 var refused = map[string]func() error{
 	"read":               open(secret, unix.O_RDONLY),
 	"list":               open("..", unix.O_RDONLY),
@@ -67,9 +80,9 @@ var refused = map[string]func() error{
 	"rename":             func() error { return os.Rename(secret, "mine") },
 	"link":               func() error { return os.Link(secret, "mine") },
 	"symlink":            func() error { return os.Symlink(secret, "mine") },
-	"chmod":              func() error { return os.Chmod(secret, 0o777) },
+	"chmod":              changes(func() error { return os.Chmod(secret, 0o777) }),
 	"chown":              func() error { return os.Chown(secret, os.Getuid(), os.Getgid()) },
-	"times":              func() error { return os.Chtimes(secret, time.Unix(1, 0), time.Unix(1, 0)) },
+	"times":              changes(func() error { return os.Chtimes(secret, time.Unix(1, 0), time.Unix(1, 0)) }),
 	"closed directory":   func() error { return os.Mkdir("closed", 0o300) },
 	"inherited file":     func() error { return only(unix.Pread(inherited, make([]byte, 1), 0)) },
 	"TCP":                func() error { return only(net.Dial("tcp", "127.0.0.1:"+port)) },
