@@ -40,6 +40,7 @@ import "embed"
 //go:embed experiments/sensitivity/*[^_]????.go experiments/sensitivity/*[^t].go experiments/sensitivity/part.go
 //go:embed experiments/tune/*[^_]????.go experiments/tune/*[^t].go
 //go:embed internal/base/atomicfile/*[^_]????.go internal/base/atomicfile/*[^t].go
+//go:embed internal/base/busytime/*[^_]????.go internal/base/busytime/*[^t].go
 //go:embed internal/base/console/*[^_]????.go internal/base/console/*[^t].go
 //go:embed internal/base/cpushare/*[^_]????.go internal/base/cpushare/*[^t].go
 //go:embed internal/base/exit/exit.go

@@ -78,7 +78,7 @@ func (c *Class) Grade(ctx context.Context) (*Sheet, error) {
 	for i, key := 0, c.commonKey(); i < len(grades); i++ {
 		s := &c.Submissions[i]
 		if c.Dir != "" {
-			keys[i] = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, key, s.ID, s.Path, s.digest())))
+			keys[i] = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, key, s.ID, s.Path, s.digest(), c.Confinement.RuntimeOf(s.Path))))
 		}
 		if o := c.stored(s, keys[i]); o != nil {
 			grades[i] = newGrade(c.Assignment, s, o)
@@ -171,6 +171,9 @@ func (c *Class) grade(ctx context.Context, s *Submission, key string, p *progres
 		return nil, ctx.Err()
 	}
 	o, err := c.execute(ctx, s, p)
+	if err != nil && c.Each == nil && ctx.Err() == nil && !errors.Is(err, errOverloaded) { // The cause may have passed.
+		o, err = c.execute(ctx, s, p)
+	}
 	if ctx.Err() != nil && err != nil {
 		return nil, ctx.Err()
 	} else if err != nil {

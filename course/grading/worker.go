@@ -100,6 +100,8 @@ func Serve(ctx context.Context, engine pool.Engine, in io.Reader, out io.Writer,
 	switch {
 	case ctx.Err() != nil:
 		return exit.Interrupted("interrupted")
+	case external.MachineFault() != nil && (err != nil || !o.Report.Passed):
+		return encoder.Encode(message{Error: external.MachineFault().Error()})
 	case err != nil:
 		return encoder.Encode(message{Error: err.Error()})
 	default:
@@ -158,19 +160,18 @@ func (r *request) execute(ctx context.Context, limit time.Duration, progress fun
 	if err != nil {
 		return nil, err
 	}
-	limited, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	context.AfterFunc(limited, p.Stop)
+	clock := startClock(ctx, p, limit)
 	p.Send(text)
 	var last message
 	status := "starting"
 	for more := true; more && last.Outcome == nil && last.Error == ""; {
 		if last, more = pool.Receive[message](p); last.Status != "" {
 			status = last.Status
+			clock.isFree.Store(status == prototest.StatusOfAdvice)
 		}
 		progress(last)
 	}
-	timedOut := limited.Err() != nil
+	expired := clock.stop()
 	exited := p.Wait()
 	switch {
 	case last.Outcome != nil:
@@ -179,7 +180,9 @@ func (r *request) execute(ctx context.Context, limit time.Duration, progress fun
 		return nil, errors.New(last.Error)
 	case ctx.Err() != nil:
 		return nil, exit.Interrupted("interrupted")
-	case timedOut:
+	case errors.Is(expired, errOverloaded):
+		return nil, fmt.Errorf("%w: repeat the command when it is less busy", expired)
+	case errors.Is(expired, errTimeLimit):
 		o := notTested(&r.Submission, "time-limit", fmt.Sprintf("it has taken more than %v, and was stopped while %s: --time-limit allows more", limit, status))
 		o.TimeLimit = limit
 		return o, nil

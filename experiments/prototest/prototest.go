@@ -47,6 +47,9 @@ const (
 	maxHangs = 3
 )
 
+// StatusOfAdvice is the last progress of a test, after which its verdict does not change.
+const StatusOfAdvice = "testing further declarations"
+
 // Test says what to test.
 type Test struct {
 	Protocol *txnproto.Protocol
@@ -98,7 +101,7 @@ func (t *Test) Run(ctx context.Context, each func(Result)) (*Report, error) {
 	}
 	r.Coverage = *checks.Searched
 	if r.Passed && t.SuggestsDeclarations {
-		t.Progress("testing further declarations")
+		t.Progress(StatusOfAdvice)
 		r.AlsoPasses, _ = watched(checks.Declarations) // It gets none if it hangs under one.
 	}
 	if ctx.Err() != nil {

@@ -81,6 +81,9 @@ func Receive[T any](p *Process) (value T, ok bool) {
 	}
 }
 
+// Pid returns the ID of the process.
+func (p *Process) Pid() int { return p.cmd.Process.Pid }
+
 // Stop ends the input of the process, and kills it unless it exits within Grace. Any goroutine may call it.
 func (p *Process) Stop() { p.stop() }
 

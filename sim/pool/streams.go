@@ -64,6 +64,8 @@ func TakeStreams() (out, errs io.Writer) {
 }
 
 // runtimeStream keeps the garbage collector from closing the standard error of a worker.
+//
+//lint:ignore U1000 It is only held.
 var runtimeStream *os.File
 
 // quotingWriter makes a line with a JSON string of each write.

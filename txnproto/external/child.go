@@ -170,6 +170,8 @@ func (c *child) fail(heading string, cause error) *userbug.Error {
 	if excess != nil {
 		c.failure.Summary, c.failure.Hang = excess.Error(), true
 		c.failure.Text += nextLine + c.failure.Summary
+	} else if !c.failure.Hang {
+		c.noteFailure(cause.Error())
 	}
 	return c.failure
 }

@@ -50,14 +50,20 @@ func (p *program) runCompiler(cmd *exec.Cmd, dir string) (string, error) {
 	}
 	defer release(&compiler)
 	defer compiler.await(compileLimit)()
-	compiler.process.wait()
+	ended := compiler.process.wait()
 	if excess := compiler.excess.Load(); excess != nil {
 		return "", notCompiled(p.Path, excess.Error())
 	} else if compiler.timedOut.Load() {
 		return "", fmt.Errorf("protocol: compile %s: %s has not finished within %v", p.Path, cmd.Path, compileLimit)
 	}
 	output, err := io.ReadAll(io.NewSectionReader(log, 0, maxLineBytes))
-	return input.PrintableLines(strings.TrimSpace(withoutCarriageReturns(output))), err
+	text := input.PrintableLines(strings.TrimSpace(withoutCarriageReturns(output)))
+	if !cmd.ProcessState.Success() && text == "" { // It was killed, or the disk is too full for its message.
+		return "", fmt.Errorf("protocol: compile %s: %s has ended without a message: %s", p.Path, cmd.Path, ended)
+	} else if !cmd.ProcessState.Success() {
+		compiler.noteFailure(ended + "\n" + text)
+	}
+	return text, err
 }
 
 func notCompiled(path, output string) error {

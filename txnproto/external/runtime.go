@@ -75,6 +75,14 @@ func NewConfinement(paths []string) (*Confinement, error) {
 	return c, nil
 }
 
+// RuntimeOf returns the runtime of a file. c may be nil.
+func (c *Confinement) RuntimeOf(path string) Runtime {
+	if c == nil {
+		return Runtime{}
+	}
+	return c.Runtimes[languageOf(path).libraryName]
+}
+
 // pythonPlaces prints the interpreter, the base and the directory of the user's packages, and the prefixes.
 const pythonPlaces = `import os, site, sys; os.write(1, b"\0".join(map(os.fsencode, [sys.executable, site.getuserbase(), ` +
 	`site.getusersitepackages() if site.ENABLE_USER_SITE else "", sys.prefix, sys.base_prefix, sys.base_exec_prefix])))`
@@ -169,5 +177,5 @@ func (r *Runtime) environment(scratch string) []string {
 	if r.Tool != "" {
 		path = filepath.Dir(r.Tool) + ":" + path
 	}
-	return slices.Concat([]string{"PATH=" + path, "HOME=" + scratch, "TMPDIR=" + scratch}, fixedVariables, r.Variables)
+	return slices.Concat([]string{"PATH=" + path, "HOME=" + scratch, "TMPDIR=" + scratch, "USER=student"}, fixedVariables, r.Variables)
 }

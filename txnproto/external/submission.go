@@ -76,7 +76,7 @@ func (s *Submission) newWorkspace() (*workspace, error) {
 	}
 	w := &workspace{scratch: scratch, dir: filepath.Dir(copyOf(s.Path))}
 	if s.Confinement != nil {
-		w.runtime = s.Confinement.Runtimes[languageOf(s.Path).libraryName]
+		w.runtime = s.Confinement.RuntimeOf(s.Path)
 		w.sandbox = w.runtime.sandbox(scratch, s.MaxMemory)
 	}
 	return w, nil

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"interleave/internal/base/busytime"
 	"interleave/internal/base/sandbox"
 	"interleave/internal/base/tempdir"
 )
@@ -70,6 +71,9 @@ type supervised struct {
 	patience atomic.Int64
 	timedOut atomic.Bool
 	limit    time.Duration // of the current call
+
+	meter    busytime.Meter
+	lastLeft int64 // patience after the last tick
 }
 
 // await gives the child so long to complete a call, and returns the function that ends the wait.
@@ -82,10 +86,14 @@ func (c *supervised) await(limit time.Duration) func() {
 // tick takes time from the current call, and kills the child if none is left.
 func (c *supervised) tick(elapsed time.Duration) {
 	left := c.patience.Load()
-	if left > 0 && c.output != nil && isBlocked(c.output) {
+	if left <= 0 || c.output != nil && isBlocked(c.output) {
 		return // It may be waiting for the user to read on.
 	}
-	if left > 0 && c.patience.CompareAndSwap(left, left-int64(elapsed)) && left <= int64(elapsed) {
+	if left == c.lastLeft { // Few calls outlast a tick, and only those are worth measuring.
+		c.meter.Pid = c.process.cmd.Process.Pid
+		elapsed = c.meter.Charge(elapsed)
+	}
+	if c.lastLeft = left - int64(elapsed); c.patience.CompareAndSwap(left, c.lastLeft) && c.lastLeft <= 0 {
 		c.timedOut.Store(true)
 		c.process.kill()
 	}

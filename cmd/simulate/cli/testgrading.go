@@ -40,7 +40,7 @@ func (f *gradingFlags) define(c *cobra.Command) {
 		d, err := time.ParseDuration(input.Duration(s))
 		return d, err == nil && d > 0
 	}
-	c.Flags().Var(&scalarFlag[time.Duration]{&f.timeLimit, "duration", "a positive duration, such as 90s", parse}, "time-limit", "fail a submission whose grading takes longer than this `duration`")
+	c.Flags().Var(&scalarFlag[time.Duration]{&f.timeLimit, "duration", "a positive duration, such as 90s", parse}, "time-limit", "fail a submission whose grading takes longer than this `duration`, not counting its waits for a CPU")
 }
 
 func isDirectory(path string) bool {

@@ -106,7 +106,7 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 			}
 		}
 	}
-	grades := p.grades(1, words("test class --out grades"+quickly))
+	grades := p.grades(2, words("test class --out grades"+quickly)) // The importer lacks a module.
 	wantReached(grades, "data, scratch")
 	for student, points := range map[string]float64{"victim": 100, "Parent": 100, "importer": 0, "linker": 0, "Heir": 0} {
 		if g := grades[student]; g.Points != points {
@@ -193,7 +193,10 @@ func TestKilledGradingLeavesNothing(t *testing.T) {
 		if victim == 0 || victim == 1 {
 			t.Fatal("found no worker")
 		}
-		_, _ = syscall.Kill(victim, syscall.SIGKILL), c.Wait()
+		if _ = syscall.Kill(victim, syscall.SIGKILL); target == "worker" { // The command would try again.
+			_ = c.Process.Signal(os.Interrupt)
+		}
+		_ = c.Wait()
 		eventually(t, "the end of the processes", func() bool { return p.processes() == nil })
 		if target == "worker" { // The next command removes its files.
 			p.run(0, words("test mine.py --out next"+quickly))
@@ -206,7 +209,7 @@ func TestNeverSilentlyUnconfined(t *testing.T) {
 	p := confined(t)
 	p.put("class/a/protocol.py", "open('"+p.dir+"/mine.py')\n"+p.read("mine.py"), "class/b.py", p.read("mine.py"))
 	t.Setenv(lackingVariable, "namespaces")
-	p.run(1, words("test class"+quickly), "PermissionError", "b passed")
+	p.run(2, words("test class"+quickly), "a not-graded", "confinement has refused", "b passed")
 	for _, lacking := range words("landlock restricted seccomp") {
 		t.Setenv(lackingVariable, lacking)
 		p.run(2, words("test class --out grades"+quickly), "cannot confine", "a container for each, or --unconfined")

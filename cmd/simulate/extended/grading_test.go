@@ -97,7 +97,7 @@ func TestBrokenSubmissionsFailAlone(t *testing.T) {
 	if after, _ := os.Stat(filepath.Join(p.dir, "grades/feedback/a.json")); !os.SameFile(before, after) {
 		t.Error("an unchanged submission was graded again")
 	}
-	p.run(1, words("test --assignment a.yaml class/starter --schedules 40 --format gradescope"), `"score": 33.33`, `"status": "failed"`)
+	p.run(1, words("test --assignment a.yaml class/starter --schedules 40 --format gradescope"), `"score": 0,`, `"status": "failed"`)
 }
 
 func TestInterruptedGradingLosesNothing(t *testing.T) {

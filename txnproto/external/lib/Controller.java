@@ -625,14 +625,18 @@ public abstract class Controller {
             return answer.line;
         }
 
-        /** Starts a thread that reports a call that does not return. */
+        /** Starts a thread that reports a call that does not return. Only its own time counts, not the machine's load. */
         static void watch(Thread main, int limit) {
             Thread watcher = new Thread(() -> {
                 String[] seen = null;
-                for (int seconds = 0; seconds < limit; seen = request) {
+                for (double seconds = 0; seconds < limit; seen = request) {
+                    long before = seconds > 0 ? cpuTime(main) : 0; // Most programs never need to load what measures it.
                     LockSupport.parkNanos(1_000_000_000L);
                     if (seen == null || seen != request) seconds = 0;
-                    else if (!isBlockedOnOutput(main)) seconds++;
+                    else if (!isBlockedOnOutput(main)) {
+                        boolean wantsCpu = seconds > 0 && main.getState() == Thread.State.RUNNABLE;
+                        seconds += wantsCpu ? (cpuTime(main) - before) / 1e9 : 1;
+                    }
                 }
                 fail("hang it has not returned for " + limit + "s: is this loop endless?", main.getStackTrace());
             });
@@ -641,12 +645,16 @@ public abstract class Controller {
         }
 
         /** Reports whether a thread prints to a reader that has stopped, as a pager does. */
-        @SuppressWarnings("deprecation") // Java 17 has no threadId.
         static boolean isBlockedOnOutput(Thread thread) {
             if (!thread.getStackTrace()[0].getClassName().equals("java.io.FileOutputStream")) return false;
-            long before = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+            long before = cpuTime(thread);
             LockSupport.parkNanos(100_000_000L);
-            return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()) == before;
+            return cpuTime(thread) == before;
+        }
+
+        @SuppressWarnings("deprecation") // Java 17 has no threadId.
+        static long cpuTime(Thread thread) {
+            return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
         }
 
         /** Reports an error with the innermost lines of the user's code, and exits. */

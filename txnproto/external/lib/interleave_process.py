@@ -18,22 +18,25 @@ NO_DEBUGGER = (
     "a debugger cannot run here, because a protocol has no standard input: "
     "use print, and replay the case with simulate schedule"
 )
+# A call that uses less CPU time than this in a second is not waiting for a CPU.
+ASLEEP = 0.001
 
 
 def watch(server: Server, thread: int, call_limit: int, start_limit: int) -> NoReturn:
-    """Report a call that does not return. Imports at the start may take longer."""
-    seen, seconds = server.request, 0
-    while seconds < (call_limit if seen else start_limit):
+    """Report a call that does not return. Only its own time counts, not the machine's load."""
+    seen, seconds = server.request, 0.0
+    while seconds < (limit := call_limit if seen else start_limit):
+        before = time.process_time()
         time.sleep(1)
-        frame = sys._current_frames()[thread]
+        frame, used = sys._current_frames()[thread], time.process_time() - before
         if server.request is not seen:
             seen, seconds = server.request, 0
         elif frame.f_code is not Channel.lines.__code__ and not is_output_blocked():
-            seconds += 1
-    text = f"it has not returned for {seconds}s: is this loop endless?"
+            seconds += used if used > ASLEEP else 1
+    text = f"it has not returned for {limit}s: is this loop endless?"
     if seen and any(f.f_code is Loader.load.__code__ for f, _ in traceback.walk_stack(frame)):
         text = (
-            f"the file and its modules run again for each shard, and took over {seconds}s: "
+            f"the file and its modules run again for each shard, and took over {limit}s: "
             "do less work at their top level"
         )
     server.fail("hang", text, traceback.extract_stack(frame))

@@ -1,0 +1,5 @@
+//go:build !linux
+
+package busytime
+
+func usageOf(int) usage { return usage{} }
