@@ -1,9 +1,7 @@
 package grading
 
 import (
-	"crypto/sha256"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,6 +10,7 @@ import (
 	"unicode"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/outdir"
 	"interleave/txnproto/external"
 )
 
@@ -38,15 +37,26 @@ func filesBelow(dir string) (files []string) {
 	return files
 }
 
-// wordsOf returns the identifiers in a text file.
-func wordsOf(path string) map[string]bool {
+// within returns the name of a path below dir.
+func within(dir, path string) string {
+	name, _ := filepath.Rel(dir, path) // It is below.
+	return name
+}
+
+// textOf returns the text of a source, or "" if the file is none.
+func textOf(path string) string {
 	const maxBytes = 1 << 20
-	words := map[string]bool{}
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-		return words
+		return ""
 	}
 	text, _ := input.ReadFile(path, maxBytes) // Any other file has none.
-	for word := range strings.FieldsFuncSeq(string(text), func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
+	return string(text)
+}
+
+// wordsOf returns the identifiers in a text file.
+func wordsOf(path string) map[string]bool {
+	words := map[string]bool{}
+	for word := range strings.FieldsFuncSeq(textOf(path), func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
 		words[word] = true
 	}
 	return words
@@ -77,15 +87,16 @@ func isPackage(dir string) bool {
 	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return external.IsSource(e.Name()) })
 }
 
-// digest changes with the contents of the submission.
-func (s *Submission) digest() string {
-	sum := sha256.New()
+func sumOf(path string) outdir.Sum {
+	sum, _ := outdir.SumOfFile(path) // A file that cannot be read cannot be graded.
+	return sum
+}
+
+// digest changes with the contents of the submission, but not with the place of a copy.
+func (s *Submission) digest() outdir.Sum {
+	text := []byte(s.withoutTemporary(s.file))
 	for _, path := range s.files {
-		fmt.Fprintf(sum, "\x00%s\x00", path)
-		if f, err := os.Open(path); err == nil {
-			_, _ = io.Copy(sum, f) // A file that cannot be read fails the submission.
-			_ = f.Close()
-		}
+		text = fmt.Appendf(text, "\x00%s\x00%s", within(s.root, path), sumOf(path))
 	}
-	return fmt.Sprintf("%x", sum.Sum(nil))
+	return outdir.SumOf(string(text))
 }

@@ -4,24 +4,34 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strconv"
 	"strings"
 
 	"interleave/course/assignment"
 	"interleave/experiments/prototest"
+	"interleave/internal/base/layout"
 	"interleave/internal/base/outdir"
 	"interleave/reports/render/safecsv"
 )
 
 // The reports in Class.Dir.
 const (
-	csvFile  = "grades.csv"
-	jsonFile = "grades.json"
-	htmlFile = "grades.html"
+	csvFile    = "grades.csv"
+	jsonFile   = "grades.json"
+	htmlFile   = "grades.html"
+	importFile = "import.csv"
 )
 
-// Files names what Class.Dir has after grading.
-var Files = []string{htmlFile, csvFile, jsonFile, feedbackDir + "/"}
+// Saved says what Dir has after grading.
+func (c *Class) Saved() string {
+	var text layout.Text
+	text.Wrap("", "Saved in "+c.Dir+": "+strings.Join([]string{htmlFile, csvFile, jsonFile, feedbackDir + "/"}, ", "))
+	if c.Gradebook != nil {
+		text.Wrap("", fmt.Sprintf("Upload %s to %s.", filepath.Join(c.Dir, importFile), c.platform()))
+	}
+	return text.String()
+}
 
 func (c *Class) writeReports(s *Sheet) error {
 	if c.Dir == "" {
@@ -43,6 +53,17 @@ func (c *Class) writeReports(s *Sheet) error {
 		}
 		files[report.name] = text.String()
 	}
+	if c.Gradebook != nil {
+		var text strings.Builder
+		_ = c.Gradebook.write(&text, s.Grades) // A Builder returns no error.
+		files[importFile] = text.String()
+	} else if c.platform() != "" { // An earlier one would have stale grades.
+		d := outdir.Open(c.Dir, c.Status)
+		err := d.Remove(importFile)
+		if d.Close(); err != nil {
+			return fmt.Errorf("out: %w", err)
+		}
+	}
 	return c.write(files)
 }
 
@@ -57,7 +78,11 @@ func (c *Class) write(files map[string]string) error {
 // WriteCSV writes a row for each submission.
 func (s *Sheet) WriteCSV(w io.Writer) error {
 	out := safecsv.NewWriter(w)
-	out.Write([]string{"submission", "path", "status", "points", "max_points", "place", "metric", "value", "ci95", "failed", "reason"})
+	heads := []string{"submission", "path", "status", "points", "max_points", "place", "metric", "value", "ci95", "failed", "reason"}
+	if isExport := s.Grades[0].student.platform != ""; isExport {
+		heads = append(heads, "student_id", "late")
+	}
+	out.Write(heads)
 	for _, g := range s.Grades {
 		var points, place, name, value, interval string
 		if g.Status != NotGraded { // A 0 would pass for a grade.
@@ -75,7 +100,11 @@ func (s *Sheet) WriteCSV(w io.Writer) error {
 				failed = append(failed, r.Name)
 			}
 		}
-		out.Write([]string{g.Submission, g.Path, string(g.Status), points, number(g.MaxPoints), place, name, value, interval, strings.Join(failed, " "), g.Reason})
+		row := []string{
+			g.Submission, g.Path, string(g.Status), points, number(g.MaxPoints), place, name, value, interval, strings.Join(failed, " "), g.Reason,
+			g.StudentID, strconv.FormatBool(g.Late),
+		}
+		out.Write(row[:len(heads)])
 	}
 	return out.Flush()
 }
@@ -106,9 +135,20 @@ type gradescopeColumn struct {
 	Order string  `json:"order"`
 }
 
-// Gradescope has a test for each item that earns points.
+func newGradescope(score float64, output string) Gradescope {
+	return Gradescope{
+		Score: score, Output: strings.TrimSpace(plain(output)), OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text", Tests: []gradescopeTest{},
+	}
+}
+
+// NotGradedOnGradescope has the score 0, because the format requires one.
+func NotGradedOnGradescope(reason string) Gradescope {
+	return newGradescope(0, "NOT GRADED  "+reason+"\n\nThe score of 0 is not a grade. Submit again if you can remove the cause, and otherwise tell the course's staff.")
+}
+
+// Gradescope has a test for each item that earns points. REQUIRES: the submission was graded.
 func (g *Grade) Gradescope() Gradescope {
-	out := Gradescope{Score: g.Points, Output: strings.TrimSpace(plain(g.Conclusion())), OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text"}
+	out := newGradescope(g.Points, g.Conclusion())
 	for _, item := range g.items {
 		test := gradescopeTest{
 			Name:  strings.TrimSuffix(item.Name+": "+item.Title, ": "),

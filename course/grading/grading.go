@@ -1,7 +1,7 @@
 // Package grading applies an assignment to the submissions of a class, or to a single one.
 //
-//	folder ── InFolder ──▶ submissions ──▶ a worker process for each ──▶ outcomes ──▶ Sheet ──▶ text, CSV, JSON, HTML
-//	                                                 feedback/ID.json ◀──┘
+//	folder or export ── Staging ──▶ submissions ──▶ a worker process for each ──▶ outcomes ──▶ Sheet ──▶ text, CSV, JSON, HTML
+//	                                                          feedback/ID.json ◀──┘             └── Gradebook ──▶ import.csv
 //
 // A submission gets a process of its own, because a protocol cannot be unloaded, and so that whatever it does fails only
 // itself. That process executes the student's file as a further child, in a sandbox with a copy of that student's files.
@@ -24,6 +24,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/memlimit"
 	"interleave/internal/base/units"
 	"interleave/reports/render/suggest"
 	"interleave/sim/pool"
@@ -35,7 +36,8 @@ import (
 type Class struct {
 	Assignment  *assignment.Assignment
 	Submissions []Submission
-	Folder      string // that has the submissions, or "" for a single one
+	Folder      string     // or archive that has the submissions, or "" for a single one
+	Gradebook   *Gradebook // nil unless a platform can import the grades
 	Search      property.Search
 	// ForAuthor spends time on what changes no grade: further failures of properties, and advice on declarations.
 	ForAuthor bool
@@ -78,7 +80,7 @@ func (c *Class) Grade(ctx context.Context) (*Sheet, error) {
 	for i, key := 0, c.commonKey(); i < len(grades); i++ {
 		s := &c.Submissions[i]
 		if c.Dir != "" {
-			keys[i] = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, key, s.ID, s.Path, s.digest(), c.Confinement.RuntimeOf(s.Path))))
+			keys[i] = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, key, s.ID, s.digest(), c.Confinement.RuntimeOf(s.file))))
 		}
 		if o := c.stored(s, keys[i]); o != nil {
 			grades[i] = newGrade(c.Assignment, s, o)
@@ -121,8 +123,11 @@ func (c *Class) Confine() (err error) {
 	var paths []string
 	for _, s := range c.Submissions {
 		if s.Problem == "" {
-			paths = append(paths, s.Path)
+			paths = append(paths, s.file)
 		}
+	}
+	if c.Folder != "" { // The originals of copies must be out of reach too.
+		paths = append(paths, c.Folder)
 	}
 	c.Confinement, err = external.NewConfinement(paths)
 	return err
@@ -177,7 +182,7 @@ func (c *Class) grade(ctx context.Context, s *Submission, key string, p *progres
 	if ctx.Err() != nil && err != nil {
 		return nil, ctx.Err()
 	} else if err != nil {
-		key, o = "", notTested(s, "not graded", err.Error()) // No key equals this one, so the next command tries again.
+		key, o = "", notTested(s, "not graded", s.withoutTemporary(err.Error())) // No key equals this one, so the next command tries again.
 	}
 	g := newGrade(c.Assignment, s, o)
 	if err != nil {
@@ -198,22 +203,29 @@ func (c *Class) grade(ctx context.Context, s *Submission, key string, p *progres
 
 func (c *Class) execute(ctx context.Context, s *Submission, p *progress) (*outcome, error) {
 	if s.Problem != "" {
-		return notTested(s, "load", s.Problem), nil
-	} else if isArchive(s.Path) {
-		return nil, errArchive
+		return nil, errors.New(s.Problem)
 	}
 	r := &request{Assignment: c.Assignment.Source, Search: c.Search, Submission: *s, Program: c.Program, ForAuthor: c.ForAuthor}
-	r.File = external.Submission{Path: s.Path, Name: s.ID, MaxMemory: maxMemory, Confinement: c.Confinement}
+	r.Submission.Path = s.file
+	r.File = external.Submission{Path: s.file, Name: s.ID, MaxMemory: memoryWithin(memlimit.Shared()), Confinement: c.Confinement}
 	if !c.InPlace {
 		r.File.Root, r.File.Files = s.root, s.files
 	}
-	return r.execute(ctx, c.TimeLimit, func(m message) {
+	o, err := r.execute(ctx, c.TimeLimit, func(m message) {
 		if m.Status != "" {
 			p.show(s, m.Status)
 		} else if m.Result != nil && c.Each != nil {
-			c.Each(*m.Result)
+			c.Each(s.resultWithoutTemporary(*m.Result))
 		}
 	})
+	if err != nil {
+		return nil, err
+	}
+	o.Reason, o.Conclusion = s.withoutTemporary(o.Reason), s.withoutTemporary(o.Conclusion)
+	for i, result := range o.Report.Properties {
+		o.Report.Properties[i] = s.resultWithoutTemporary(result)
+	}
+	return o, checkMemory(o, r.File.MaxMemory)
 }
 
 func (c *Class) interruption(p *progress) error {

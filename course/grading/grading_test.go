@@ -11,6 +11,7 @@ import (
 
 	"interleave/course/assignment"
 	"interleave/experiments/prototest"
+	"interleave/internal/base/outdir"
 	"interleave/reports/result/fake"
 )
 
@@ -26,6 +27,12 @@ func writeFiles(t *testing.T, files map[string]string) {
 	}
 }
 
+func staging(t *testing.T) *Staging {
+	st := new(Staging)
+	t.Cleanup(st.Close)
+	return st
+}
+
 func TestSubmissionsOfAFolder(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const controller = "class A(Controller)"
@@ -33,17 +40,17 @@ func TestSubmissionsOfAFolder(t *testing.T) {
 		"a/protocol.py": "", "a/starter.py": controller, "A!/hw/Protocol.java": "", "A!/hw/Controller.java": "",
 		"b/mine.py": controller + " import locks", "b/locks.py": "", "b/interleave.py": controller, "b/.old/x.py": controller,
 		"base/base.py": controller, "base/mine.py": "from base import A",
-		"c/notes.pdf": "", "d.py": "", "d.java": "", "e.cpp": "", "e.exe": "", "f.zip": "", "b.zip": "", "g.pdf": "", "doe_LATE_1_2_interleave-1.py": "", "interleave.py": "",
+		"c/notes.pdf": "", "d.py": "", "d.java": "", "e.cpp": "", "e.exe": "", "f.zip": "", "b.zip": "", "g.pdf": "", "interleave.py": "",
 		"__MACOSX/a.py": "", ".DS_Store": "", "grades/grades.csv": "",
 	})
-	all, ignored, err := InFolder(".", "grades")
+	all, ignored, err := staging(t).InFolder(".", "grades")
 	var got []string
 	for _, s := range all {
 		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s %s %.14s", s.Name, s.ID, filepath.ToSlash(s.Path), s.Problem)))
 	}
 	want := []string{
 		"A! a A!/hw/Protocol.java", "a a-2 a/protocol.py", "b b b/mine.py", "base base base it has 2 candi", "c c c it has no .py,",
-		"d.java d-java d.java", "d.py d-py d.py", "e e e.cpp", "f f f.zip",
+		"d.java d-java d.java", "d.py d-py d.py", "e e e.cpp", "f f f.zip it has no .py,",
 	}
 	if err != nil || !slices.Equal(got, want) || !slices.Equal(ignored, []string{"b.zip", "g.pdf"}) {
 		t.Errorf("got %q, and ignored %q (%v)", got, ignored, err)
@@ -53,7 +60,7 @@ func TestSubmissionsOfAFolder(t *testing.T) {
 func TestDigestCoversWhatAFileNames(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFiles(t, map[string]string{"mine.py": "import locks", "locks.py": "import queues", "queues/q.py": "", "other.py": ""})
-	digest := func() string { s, _ := Single("mine.py"); return s.digest() }
+	digest := func() outdir.Sum { s, _ := staging(t).Single("mine.py"); return s.digest() }
 	for file, matters := range map[string]bool{"mine.py": true, "locks.py": true, "queues/q.py": true, "other.py": false} {
 		before := digest()
 		old, _ := os.ReadFile(file)

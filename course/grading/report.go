@@ -108,9 +108,28 @@ func (s *Sheet) leaderboard() answer.Table {
 	return t
 }
 
+// shortened omits the middle of a text that is wider than so many columns.
+func shortened(text string, width int) string {
+	runes := []rune(text)
+	for kept := min(len(runes), width) / 2; layout.Width(text) > width; kept-- {
+		text = string(runes[:kept]) + "…" + string(runes[len(runes)-kept:])
+	}
+	return text
+}
+
 // Text returns the grades and the leaderboard, with the marks of a layout.Styler.
 func (s *Sheet) Text(width int) (text string) {
 	all := s.answer()
+	// One long name or word would divide the table.
+	room := (max(width, layout.ScreenWidth) - len("  not-graded  points  ")) / 2
+	for _, row := range all.Tables[0].Rows {
+		name, reason := &row.Cells[0].Text, &row.Cells[len(row.Cells)-1].Text
+		words := strings.Fields(*reason)
+		for i := range words {
+			words[i] = shortened(words[i], room-2)
+		}
+		*name, *reason = shortened(*name, room), shortened(strings.Join(words, " "), 6*room)
+	}
 	grades := answer.Answer{Tables: all.Tables[:1]}
 	rest := answer.Answer{Sentence: all.Sentence, Critical: all.Critical, Tables: all.Tables[1:], Caveats: all.Caveats}
 	return grades.Text(nil, styler, width, suggest.Program{}) + "\n" + rest.Text(nil, styler, width, suggest.Program{})

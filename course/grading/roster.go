@@ -18,10 +18,13 @@ import (
 
 const rosterFile = "roster.json"
 
+// anyArchive stands for all archives, because a browser gives each download of an export another name.
+const anyArchive = "*"
+
 // A roster says whose grades a directory has, and for what.
 type roster struct {
 	Assignment outdir.Sum `json:"assignment"`
-	// Folder is relative to the directory, so that both can move together. It is "" for a single submission.
+	// Folder is relative to the directory, so that both can move together. It is "" for a single submission, and anyArchive for an archive.
 	Folder string `json:"folder"`
 	// IDs has the ID of each entry that the folder has ever had, so that no file of feedback changes its owner.
 	IDs map[string]string `json:"ids"`
@@ -39,7 +42,9 @@ func (c *Class) openDir(claim *atomicfile.Claim) error {
 	defer d.Close()
 	old := c.readRoster()
 	now := roster{Assignment: outdir.SumOf(fmt.Sprint(c.Assignment.Source.Text, c.Assignment.Scope)), IDs: old.IDs}
-	if c.Folder != "" {
+	if IsArchive(c.Folder) {
+		now.Folder = anyArchive
+	} else if c.Folder != "" {
 		now.Folder = relative(c.Dir, c.Folder)
 	}
 	if old.Folder != "" && now.Folder != old.Folder && (now.Folder == "" || isWithin(filepath.Join(resolved(c.Dir), old.Folder), c.Folder)) {
@@ -107,7 +112,7 @@ func (c *Class) archiveGrades(d *outdir.Dir, ids map[string]string, all bool) er
 		}
 	}
 	// The tables move first, so that the next command completes an interrupted move.
-	tables := slices.DeleteFunc([]string{csvFile, htmlFile, jsonFile}, func(name string) bool { return !outdir.Exists(c.Dir, name) })
+	tables := slices.DeleteFunc([]string{csvFile, htmlFile, jsonFile, importFile}, func(name string) bool { return !outdir.Exists(c.Dir, name) })
 	if feedback == nil && (!all || len(tables) == 0) {
 		return nil
 	}

@@ -30,7 +30,7 @@ func classOf(t *testing.T, title, folder, out string) *Class {
 	}
 	c := &Class{Assignment: a, Folder: folder, Dir: out, Jobs: 2, Status: pool.NewStatus(io.Discard)}
 	t.Cleanup(c.Status.Stop)
-	if c.Submissions, _, err = InFolder(folder, out); err != nil {
+	if c.Submissions, _, err = staging(t).InFolder(folder, out); err != nil {
 		t.Fatal(err)
 	}
 	return c
@@ -103,7 +103,7 @@ func TestFeedbackKeepsItsOwner(t *testing.T) {
 }
 
 func TestEditedRosterNamesNoOtherFile(t *testing.T) {
-	all := []Submission{fromFile("a.py"), fromFile("b.py"), fromFile("c.py")}
+	all := []Submission{{Name: "a", entry: "a.py"}, {Name: "b", entry: "b.py"}, {Name: "c", entry: "c.py"}}
 	assignIDs(all, map[string]string{"a.py": "../x", "b.py": "same", "c.py": "same"})
 	if got := all[0].ID + all[1].ID + all[2].ID; got != "abc" {
 		t.Errorf("the IDs are %s", got)
@@ -159,7 +159,7 @@ func TestGradesAreNoSubmission(t *testing.T) {
 	}
 	writeFiles(t, map[string]string{"class/bob/protocol.py": ""})
 	for _, out := range []string{"class/bob", "class/bob/grades"} {
-		if _, _, err := InFolder("class", out); !strings.Contains(fmt.Sprint(err), "is part of the submission bob") {
+		if _, _, err := staging(t).InFolder("class", out); !strings.Contains(fmt.Sprint(err), "is part of the submission bob") {
 			t.Errorf("%s: got %v", out, err)
 		}
 	}

@@ -19,7 +19,7 @@ type Status string
 const (
 	Passed Status = "passed"
 	Failed Status = "failed"
-	// NotGraded is the status of a submission that could not be executed, as without its compiler.
+	// NotGraded is the status of a submission that could not be executed, as without its compiler, or has no clear protocol.
 	NotGraded Status = "not-graded"
 )
 
@@ -27,7 +27,10 @@ const (
 type Grade struct {
 	Submission string `json:"submission"`
 	Path       string `json:"path"`
-	Status     Status `json:"status"`
+	// StudentID and Late are what the export of a platform says.
+	StudentID string `json:"student_id,omitempty"`
+	Late      bool   `json:"late,omitempty"`
+	Status    Status `json:"status"`
 	// Reason names the failure to look at first.
 	Reason    string  `json:"reason,omitempty"`
 	Points    float64 `json:"points"`
@@ -36,6 +39,7 @@ type Grade struct {
 	Entry *Entry `json:"leaderboard,omitempty"`
 	*prototest.Report
 
+	student student
 	items   []assignment.Item
 	outcome *outcome
 }
@@ -53,6 +57,7 @@ type Entry struct {
 
 func newGrade(a *assignment.Assignment, s *Submission, o *outcome) *Grade {
 	g := &Grade{Submission: s.Name, Path: s.Path, Status: Failed, Reason: o.Reason, Report: o.Report, items: a.Items(o.Report.Properties), outcome: o}
+	g.student, g.StudentID, g.Late = s.student, s.student.id, s.isLate
 	if g.Points, g.MaxPoints = assignment.Score(g.items); g.Passed {
 		g.Status = Passed
 	}

@@ -1,7 +1,8 @@
 package grading
 
 import (
-	"errors"
+	"archive/zip"
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
@@ -19,59 +20,94 @@ import (
 
 // Submission is one student's protocol.
 type Submission struct {
-	Name string // that of its file or directory
+	Name string // that of its file or directory, or of its owner in an export
 	// ID is Name as an identifier, and unique in the class. It names the protocol and its files of feedback.
 	ID string
-	// Path is that of the protocol's file or of an archive, or the name of a registered protocol. If Problem is set, it is the directory.
+	// Path says where the protocol's file was found, which may be within an archive, or is the name of a registered protocol. If
+	// Problem is set, it is the student's first file or directory.
 	Path       string
 	Registered bool
-	Problem    string // why the directory has no protocol, or ""
+	Problem    string // why it is not clear what to grade, or ""
 
-	entry string // the name of its file or directory, by which a roster knows it
-	// files are all that it may use, and are below root.
-	root  string
-	files []string
+	student student
+	isLate  bool
+	entry   string // how a roster knows it
+	// file is the protocol, and files are all that it may use. They are below root, which is temporary if isCopy is set.
+	root, file string
+	files      []string
+	isCopy     bool
 }
 
 // Registered returns a registered protocol as a submission.
 func Registered(name string) Submission {
-	return Submission{Name: name, ID: name, Path: name, Registered: true, entry: name}
+	return Submission{Name: name, ID: name, Path: name, Registered: true, entry: name, file: name}
 }
 
-// Single returns a file or a directory as one submission.
-func Single(path string) (Submission, error) {
+// IsArchive reports whether a path is that of a file with the extension of an archive.
+func IsArchive(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular() && isArchive(path)
+}
+
+// Single returns a file, an archive or a directory as one submission.
+func (st *Staging) Single(path string) (Submission, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return Submission{}, err
 	}
-	if isArchive(path) {
-		return Submission{}, fmt.Errorf("%s: %w", path, errArchive)
-	}
-	s := fromFile(path)
-	if info.IsDir() {
-		s = fromDirectory(path)
+	s, p := entryAt(path, info.IsDir())
+	if info.IsDir() || isArchive(path) {
+		st.prepare(&s, p)
 	} else {
-		s.files = withNeighbours(path)
+		s.Path, s.root, s.file, s.files = path, filepath.Dir(path), path, withNeighbours(path)
 	}
 	s.ID = identifier(s.Name, nil)
 	return s, nil
 }
 
-// InFolder returns a submission for each protocol and each directory in a folder, and the names of its other files. It
-// leaves out directories of grades, such as out, which may be "".
-func InFolder(folder, out string) (all []Submission, ignored []string, _ error) {
+// entryAt returns the names and the only part of a submission that is a file or a directory.
+func entryAt(path string, isDir bool) (Submission, part) {
+	absolute, _ := filepath.Abs(path) // It only gives "." a name.
+	base := filepath.Base(absolute)
+	s := Submission{Name: printable(base), entry: strings.Trim(strconv.Quote(base), `"`)} // JSON would lose what is not UTF-8.
+	if isDir {
+		return s, part{path, "."}
+	}
+	s.Name = printable(stem(sourceName(archiveSuffix().ReplaceAllString(base, ".zip"))))
+	return s, part{path, base}
+}
+
+// InFolder returns a submission for each student in a folder or an archive, and the names of its other files. Outside an export,
+// each protocol, archive and directory is a student's. It leaves out directories of grades, such as out, which may be "".
+func (st *Staging) InFolder(folder, out string) (all []Submission, ignored []string, err error) {
+	isPacked := IsArchive(folder)
+	if isPacked {
+		if folder, err = st.unpackClass(folder); err != nil {
+			return nil, nil, err
+		}
+	}
 	entries, err := os.ReadDir(folder)
+	// Whoever packs a folder again also packs its name.
+	for err == nil && isPacked && len(entries) == 1 && entries[0].IsDir() && !isUpload(entries[0]) {
+		folder = filepath.Join(folder, entries[0].Name())
+		entries, err = os.ReadDir(folder)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
+	all = st.inExport(folder, entries)
 	hasGrades := out != "" && relative(folder, out) == "." || outdir.Exists(folder, rosterFile)
 	for _, e := range entries {
 		path := filepath.Join(folder, e.Name())
-		switch info, err := os.Stat(path); {
-		case isClutter(e.Name()), hasGrades && slices.Contains([]string{csvFile, htmlFile, jsonFile, rosterFile}, e.Name()):
-		case err == nil && info.IsDir():
-			s := fromDirectory(path)
-			holdsOut, isEmpty := out != "" && isWithin(path, out), s.Problem == noProtocol
+		info, err := os.Stat(path)
+		isDir := err == nil && info.IsDir()
+		s, p := entryAt(path, isDir)
+		switch {
+		case isUpload(e), isClutter(e.Name()), external.IsLibrary(path):
+		case hasGrades && slices.Contains([]string{csvFile, htmlFile, jsonFile, importFile, rosterFile}, e.Name()):
+		case isDir:
+			st.prepare(&s, p)
+			holdsOut, isEmpty := out != "" && isWithin(path, out), s.Problem == errNoProtocol.Error()
 			switch {
 			case holdsOut && !isEmpty && !outdir.Exists(path, jsonFile) && !outdir.Exists(path, rosterFile):
 				return nil, nil, fmt.Errorf("--out %s is part of the submission %s: want another directory", out, s.Name)
@@ -81,27 +117,81 @@ func InFolder(folder, out string) (all []Submission, ignored []string, _ error) 
 			default:
 				all = append(all, s)
 			}
-		case external.IsLibrary(platformPrefix().ReplaceAllString(e.Name(), "$1$2")):
-		case isArchive(path) && !slices.ContainsFunc(entries, func(other fs.DirEntry) bool { return other.Name() == stem(path) }):
-			all = append(all, fromFile(path))
-		case err == nil && (external.IsSource(path) || isProgram(path) && !hasSource(path)):
-			all = append(all, fromFile(path))
+		case isArchive(path) && (isUnpacked(path) || all != nil && isExport(path)):
+			ignored = append(ignored, e.Name())
+		case err == nil && (isArchive(path) || isSource(sourceName(path)) || isProgram(path) && !hasSource(path)):
+			st.prepare(&s, p)
+			all = append(all, s)
 		case !isProgram(path):
 			ignored = append(ignored, e.Name())
 		}
 	}
+	distinguish(all)
+	assignIDs(all, map[string]string{})
+	return all, ignored, nil
+}
+
+func isUpload(e fs.DirEntry) bool {
+	_, ok := parseUpload(e.Name())
+	return ok && !isClutter(e.Name())
+}
+
+// isExport reports whether an archive is the export of a class, which may have been unpacked beside it.
+func isExport(archive string) bool {
+	r, err := zip.OpenReader(archive)
+	if err != nil {
+		return false
+	}
+	defer r.Close()
+	entries, _ := fs.ReadDir(r, ".") // Then it has none.
+	return slices.ContainsFunc(entries, isUpload)
+}
+
+// inExport returns a submission for each student to whom a platform has attributed some of the entries of a folder.
+func (st *Staging) inExport(folder string, entries []fs.DirEntry) (all []Submission) {
+	type located struct {
+		upload
+		path string
+	}
+	var students []student
+	uploads := map[student][]located{}
+	for _, e := range entries {
+		if !isUpload(e) {
+			continue
+		}
+		u, _ := parseUpload(e.Name())
+		if uploads[u.student] == nil {
+			students = append(students, u.student)
+		}
+		uploads[u.student] = append(uploads[u.student], located{u, filepath.Join(folder, e.Name())})
+	}
+	for _, owner := range students {
+		s := Submission{Name: printable(owner.name), student: owner, entry: printable(owner.name) + "/" + owner.id}
+		slices.SortStableFunc(uploads[owner], func(a, b located) int { return cmp.Compare(b.serial, a.serial) }) // The latest counts.
+		var parts []part
+		for _, u := range uploads[owner] {
+			parts = append(parts, part{u.path, u.name})
+			s.isLate = s.isLate || u.isLate
+		}
+		st.prepare(&s, parts...)
+		all = append(all, s)
+	}
+	return all
+}
+
+// distinguish lengthens the names that several submissions have.
+func distinguish(all []Submission) {
 	uses := map[string]int{}
 	for _, s := range all {
 		uses[s.Name]++
 	}
-	for i := range all {
-		s := &all[i]
-		if s.Problem == "" && uses[s.Name] > 1 && filepath.Dir(s.Path) == filepath.Clean(folder) {
-			s.Name = printable(filepath.Base(s.Path))
+	for i, s := range all {
+		if uses[s.Name] > 1 && s.student.platform != "" {
+			all[i].Name += " " + s.student.id
+		} else if uses[s.Name] > 1 {
+			all[i].Name = s.entry
 		}
 	}
-	assignIDs(all, map[string]string{})
-	return all, ignored, nil
 }
 
 // assignIDs gives each submission the ID that its entry has in ids, to which it adds the new ones.
@@ -142,16 +232,7 @@ func stem(path string) string { return strings.TrimSuffix(filepath.Base(path), f
 
 // isClutter reports whether archivers, editors or interpreters leave a file of that name.
 func isClutter(name string) bool {
-	return strings.HasPrefix(name, ".") || name == "__MACOSX" || name == "__pycache__"
-}
-
-// platformPrefix matches what Canvas adds to the name of a file, as in doe_LATE_1024_5589_interleave-1.py.
-var platformPrefix = lazyregexp.New(`^.+_\d+_\d+_(.+?)(?:-\d+)?(\.\w+)$`)
-
-var errArchive = errors.New("it is an archive: unpack it")
-
-func isArchive(path string) bool {
-	return slices.Contains([]string{".zip", ".tar", ".gz", ".tgz", ".7z", ".rar"}, strings.ToLower(filepath.Ext(path)))
+	return strings.HasPrefix(name, ".") || name == "__MACOSX" || name == "__pycache__" || name == "venv"
 }
 
 func isProgram(path string) bool {
@@ -166,59 +247,4 @@ func hasSource(program string) bool {
 		_, err := os.Stat(filepath.Join(filepath.Dir(program), stem(program)+extension))
 		return err == nil
 	})
-}
-
-func fromFile(path string) Submission {
-	return Submission{Name: printable(stem(path)), Path: path, entry: entryOf(path), root: filepath.Dir(path), files: []string{path}}
-}
-
-// entryOf escapes what is not UTF-8, which JSON would lose.
-func entryOf(path string) string { return strings.Trim(strconv.Quote(filepath.Base(path)), `"`) }
-
-const noProtocol = "it has no .py, .java or .cpp file of its own"
-
-func fromDirectory(dir string) Submission {
-	absolute, _ := filepath.Abs(dir) // It only gives "." a name.
-	s := Submission{Name: printable(filepath.Base(absolute)), Path: dir, entry: entryOf(absolute), root: dir, files: filesBelow(dir)}
-	candidates := matching(s.files, external.IsSource)
-	if candidates == nil {
-		candidates = matching(s.files, isProgram)
-	}
-	switch mains := mainFiles(candidates); len(mains) {
-	case 0:
-		s.Problem = noProtocol
-		if archives := matching(s.files, isArchive); archives != nil {
-			s.Path, s.Problem = archives[0], ""
-		}
-	case 1:
-		s.Path = mains[0]
-	default:
-		first, _ := filepath.Rel(dir, mains[0]) // Both are below dir.
-		second, _ := filepath.Rel(dir, mains[1])
-		s.Problem = fmt.Sprintf("it has %d candidates, such as %s and %s: want exactly one that is called protocol", len(mains), printable(first), printable(second))
-	}
-	return s
-}
-
-// mainFiles narrows the candidates down where that is certain. To grade a base class or a leftover starter would be worse
-// than to ask.
-func mainFiles(candidates []string) []string {
-	if named := matching(candidates, func(path string) bool { return strings.EqualFold(stem(path), "protocol") }); named != nil {
-		return named
-	}
-	controllers := matching(candidates, func(path string) bool { return wordsOf(path)["Controller"] })
-	if len(controllers) != 1 {
-		return candidates
-	}
-	isUser := func(path string) bool { return path != controllers[0] && wordsOf(path)[stem(controllers[0])] }
-	return append(controllers, matching(candidates, isUser)...)
-}
-
-func matching(paths []string, matches func(string) bool) (all []string) {
-	for _, path := range paths {
-		if matches(path) {
-			all = append(all, path)
-		}
-	}
-	return all
 }

@@ -63,8 +63,8 @@ type outcome struct {
 
 var styler = layout.StylerFor(&layout.Styled{})
 
-// reasonWidth limits the characters of a reason, which is a cell of a table.
-const reasonWidth = 120
+// reasonWidth limits the characters of a reason, which must fit a cell of a spreadsheet.
+const reasonWidth = 10_000
 
 func newOutcome(r *prototest.Report) *outcome {
 	o := &outcome{Report: r, Conclusion: r.Conclusion(styler)}

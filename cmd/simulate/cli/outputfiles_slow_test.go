@@ -58,6 +58,7 @@ var outputRows = []outputRow{
 	{covers: "report --html, report --figures", line: "report in/r.json --html OUT.html --figures OUT"},
 	{covers: "nightly --dir", line: "nightly --spec in/run.yaml --dir OUT"},
 	{covers: "test --out", line: "test in/class --out OUT", again: "--schedules 7"},
+	{covers: "test --out", line: "test in/canvas --out OUT", again: "--column other"},
 	{covers: "lab --copy", line: "lab anomalies --copy OUT"},
 	{covers: "new", line: "new OUT.py"},
 	{covers: "schedule --svg", line: deadlocked + " --svg OUT"},
@@ -73,7 +74,7 @@ var outputRows = []outputRow{
 }
 
 // notOutputs are the flags and keys that take free text, and write nothing there.
-var notOutputs = strings.Fields(`spec protocol-file ycsb-file assignment file speed accept defaults advertise link listen
+var notOutputs = strings.Fields(`spec protocol-file ycsb-file assignment gradebook column file speed accept defaults advertise link listen
 	figure-width panels relative-to x protocol start-time metric only maximize minimize`)
 
 func TestEveryOutputHasARow(t *testing.T) {
@@ -112,7 +113,7 @@ func TestNoOutputLosesAFile(t *testing.T) {
 	inputs := map[string]string{
 		"in/run.yaml": run, "in/history.yaml": run + "history: OUT\nseed: [1, 2]\n", "in/figures.yaml": run + "clients: [2, 4]\nfigures: [throughput]\n",
 		"in/m.csv": "protocol,clients,throughput\n2pl,1,20000\n", "in/r.json": stdoutOf(t, "run", "--spec", "run.yaml", "--format", "json"),
-		"in/class/ann/essay.txt": "", "in/class/bob/essay.txt": "",
+		"in/class/ann/essay.txt": "", "in/class/bob/essay.txt": "", "in/canvas/ann_101_text.html": "",
 	}
 	for _, row := range outputRows {
 		t.Run(row.covers, func(t *testing.T) {

@@ -43,6 +43,10 @@ var limitSections = []struct {
 		"txnproto/external/submission.go maxSubmissionBytes",
 		"internal/base/sandbox/sandbox.go maxProcesses maxThreads",
 	}},
+	{"Grading", []string{
+		"course/grading/archive.go maxClassBytes maxClassFiles maxStudentBytes maxStudentFiles maxNesting maxPathDepth",
+		"course/grading/gradebook.go maxGradebookBytes maxGradebookRows",
+	}},
 	{"Bounds on effort", []string{
 		"sim/pool/loadsearch/loadsearch.go MaxLoad",
 		"cmd/internal/sqlfix/example.go maxInterleavings",

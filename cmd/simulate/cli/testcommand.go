@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -30,7 +31,7 @@ type testCommand struct {
 func newTestCommand(env *environment) *cobra.Command {
 	cmd := &testCommand{env: env, format: "text", schedules: property.DefaultSearch.Schedules, seed: int(property.DefaultSearch.Seed)}
 	c := &cobra.Command{
-		Use:   "test FILE | PROTOCOL | FOLDER",
+		Use:   "test FILE | PROTOCOL | FOLDER | ARCHIVE",
 		Short: "Find the bugs of a protocol, or grade a class by an assignment",
 		Long: `Test a protocol in a file, which runs with your rights, or a registered one. The
 test tries every order of the steps of small cases, and random schedules with
@@ -42,8 +43,10 @@ replays it. What a file prints is shown only with --only.
 If your protocol passes, and has no declaration for reads or writes, the test
 is repeated to find those with which it passes too.
 
-With --assignment, the protocol must also do what a lecturer requires. A folder
-has a file or a directory for each student, and gets a table of grades.
+With --assignment, the protocol must also do what a lecturer requires. A class is
+the export of Canvas or Moodle, or a folder with a file, a directory or an
+archive for each student. It gets a table of grades, and an export also gets a
+file to import.
 Each submission is confined to its own files, which needs Linux 5.13 or later.
 
 The exit code is 1 if a property fails or the code does not load, and 2 if a
@@ -52,14 +55,17 @@ test cannot be run. A skipped property fails only if an assignment requires it.`
   simulate test ./my2pl.py --format json
   simulate test 2pl --param detect=probe
   simulate test --assignment wound-wait ./mine.py
-  simulate test --assignment homework.yaml ./submissions --out grades`,
+  simulate test --assignment homework.yaml submissions.zip --out grades`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return badf("protocol: found %s: want one file, such as ./my2pl.py, or the name of a protocol, or one folder; "+
 					"an assignment follows --assignment", plural(len(args), "argument"))
 			}
-			if isProtocolFile(args[0]) || isFolder(args[0]) {
+			if isProtocolFile(args[0]) || isFolder(args[0]) || cmd.format == testFormatGradescope {
 				return nil
+			}
+			if strings.EqualFold(filepath.Ext(args[0]), ".zip") {
+				return badf("submissions: %s does not exist: want the export of Canvas or Moodle, or a folder", args[0])
 			}
 			_, err := spec.ProtocolNamed(args[0])
 			return cmp.Or(checkNotAFile(args[0]), err)
@@ -74,7 +80,7 @@ test cannot be run. A skipped property fails only if an assignment requires it.`
 	c.Flags().StringSliceVar(&cmd.waive, "waive", nil, "do not check these `properties`, such as no-false-conflicts for locks on pages")
 	cmd.grading.define(c)
 	choiceVar(c, &cmd.format, "format", []string{"text", "json", testFormatCSV, testFormatGradescope},
-		"output `format`: text, json, csv, or gradescope (results.json of one submission, which may be a directory)")
+		"output `format`: text, json, csv, or gradescope (results.json of one submission, which may be a directory or an archive)")
 	return c
 }
 
@@ -92,7 +98,7 @@ func (cmd *testCommand) run(c *cobra.Command, args []string) error {
 		}
 	}
 	if cmd.grades(c, args[0]) {
-		return cmd.grade(c, args[0])
+		return cmd.gradeAndExplain(c, args[0])
 	}
 	if c.Flags().Changed("jobs") {
 		cmd.env.note("--jobs has no effect without a folder of submissions")

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"os"
 	"strings"
 	"time"
@@ -17,11 +19,12 @@ import (
 
 // gradingFlags are those of simulate test that apply only if it grades.
 type gradingFlags struct {
-	assignment string
-	out        string
-	jobs       int
-	timeLimit  time.Duration
-	unconfined bool
+	assignment        string
+	out               string
+	gradebook, column string
+	jobs              int
+	timeLimit         time.Duration
+	unconfined        bool
 }
 
 const (
@@ -33,6 +36,8 @@ func (f *gradingFlags) define(c *cobra.Command) {
 	textVar(c, &f.assignment, "assignment", "a YAML file, or one of "+strings.Join(assignment.Names(), ", "),
 		"grade by the assignment in this `file`, or by one that simulate list assignments shows")
 	outputVar(c, &f.out, "out", directoryOutput, "save the grades, an HTML report and each student's feedback in this `directory`; repeating the command grades only what is missing or has changed")
+	textVar(c, &f.gradebook, "gradebook", "a CSV file", "take the rows of import.csv from this `file`: Moodle's grading worksheet, or the export of Canvas's gradebook")
+	textVar(c, &f.column, "column", "the title of an assignment", "the assignment's `title` in Canvas, if it differs from that in --assignment")
 	jobsVar(c, &f.jobs, "submissions")
 	c.Flags().BoolVar(&f.unconfined, "unconfined", false, "let submissions run with your rights, so that they can read your files, copy each other and change the grades")
 	f.timeLimit = 5 * time.Minute
@@ -48,21 +53,31 @@ func isDirectory(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// isFolder reports whether the argument of simulate test is a directory. A bare name is first that of a protocol.
+// isFolder reports whether the argument of simulate test is a directory or an archive. A bare name is first that of a protocol.
 func isFolder(arg string) bool {
-	return isDirectory(arg) && (protofile.IsPath(arg) || !isRegistered(arg))
+	return (isDirectory(arg) || grading.IsArchive(arg)) && (protofile.IsPath(arg) || !isRegistered(arg))
 }
 
 // grades reports whether the command grades, and does not only test.
 func (cmd *testCommand) grades(c *cobra.Command, arg string) bool {
-	return isFolder(arg) || cmd.format == testFormatCSV || cmd.format == testFormatGradescope || len(givenFlags(c, "out", "time-limit")) > 0 ||
+	return isFolder(arg) || cmd.format == testFormatCSV || cmd.format == testFormatGradescope || len(givenFlags(c, "out", "time-limit", "gradebook", "column")) > 0 ||
 		cmd.grading.assignment != "" && cmd.only == ""
 }
 
-func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
+// gradeAndExplain gives a student on Gradescope the reason for any error, because standard error is shown only to the staff.
+func (cmd *testCommand) gradeAndExplain(c *cobra.Command, arg string) error {
+	sheet, err := cmd.grade(c, arg)
+	if sheet == nil && cmd.format == testFormatGradescope {
+		return cmp.Or(cmd.env.showJSON("test", grading.NotGradedOnGradescope(err.Error())), err)
+	}
+	return err
+}
+
+// grade returns the sheet that it has shown, or else an error.
+func (cmd *testCommand) grade(c *cobra.Command, arg string) (*grading.Sheet, error) {
 	env, isClass := cmd.env, isFolder(arg) && cmd.format != testFormatGradescope
 	if given := givenFlags(c, "only", "param"); len(given) > 0 {
-		return badf("%s: does not apply to grading, which tests all properties with the default parameters: want a single protocol that is not graded", given[0])
+		return nil, badf("%s: does not apply to grading, which tests all properties with the default parameters: want a single protocol that is not graded", given[0])
 	}
 	class := &grading.Class{
 		Search: cmd.search(), ForAuthor: !isFolder(arg), Jobs: cmd.grading.jobs, TimeLimit: cmd.grading.timeLimit, Dir: cmd.grading.out,
@@ -70,20 +85,25 @@ func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 	}
 	var err error
 	if class.Assignment, err = cmd.readAssignment(); err != nil {
-		return badf("assignment: %w", err)
+		return nil, badf("assignment: %w", err)
 	}
-	if class.Submissions, err = cmd.findSubmissions(arg, isClass); err != nil {
-		return err
+	var staging grading.Staging
+	defer staging.Close()
+	if class.Submissions, err = cmd.findSubmissions(&staging, arg, isClass); err != nil {
+		return nil, err
 	}
 	if isClass {
 		class.Folder = arg
 	}
+	if err := cmd.openGradebook(class); err != nil {
+		return nil, badf("gradebook: %w", err)
+	}
 	if err := cmd.confine(class, arg); err != nil {
-		return err
+		return nil, err
 	}
 	if class.Dir != "" {
 		if class.Build, err = buildID(); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	class.Status = pool.NewStatus(env.err)
@@ -94,13 +114,27 @@ func (cmd *testCommand) grade(c *cobra.Command, arg string) error {
 	sheet, err := class.Grade(c.Context())
 	class.Status.Stop()
 	if sheet == nil {
-		return err
+		return nil, err
 	}
 	if errShow := cmd.showSheet(sheet, isClass); errShow != nil {
-		return errShow
+		return nil, errShow
 	}
 	if err == nil && class.Dir != "" && cmd.format == "text" {
-		env.show("\nSaved in " + class.Dir + ": " + strings.Join(grading.Files, ", ") + "\n")
+		env.show("\n" + class.Saved())
+	}
+	return sheet, err
+}
+
+func (cmd *testCommand) openGradebook(class *grading.Class) error {
+	if class.Dir == "" {
+		if cmd.grading.gradebook != "" {
+			return errors.New("the file to import needs a directory: want --out as well")
+		}
+		return nil
+	}
+	notes, err := class.OpenGradebook(cmd.grading.gradebook, cmd.grading.column)
+	for _, text := range notes {
+		cmd.env.note(text)
 	}
 	return err
 }
@@ -141,18 +175,18 @@ func (cmd *testCommand) readAssignment() (_ *assignment.Assignment, err error) {
 	return a, nil
 }
 
-func (cmd *testCommand) findSubmissions(arg string, isClass bool) ([]grading.Submission, error) {
+func (cmd *testCommand) findSubmissions(staging *grading.Staging, arg string, isClass bool) ([]grading.Submission, error) {
 	switch {
 	case !isFolder(arg) && !isProtocolFile(arg):
 		return []grading.Submission{grading.Registered(arg)}, nil
 	case !isClass:
-		s, err := grading.Single(arg)
+		s, err := staging.Single(arg)
 		if err != nil {
 			return nil, badf("protocol: %w: want a file such as simulate new writes, or a folder", err)
 		}
 		return []grading.Submission{s}, nil
 	}
-	all, ignored, err := grading.InFolder(arg, cmd.grading.out)
+	all, ignored, err := staging.InFolder(arg, cmd.grading.out)
 	if err != nil {
 		return nil, badf("submissions: %w", err)
 	}
@@ -160,7 +194,7 @@ func (cmd *testCommand) findSubmissions(arg string, isClass bool) ([]grading.Sub
 		cmd.env.note("these files are not protocols, and are not graded: " + strings.Join(ignored, ", "))
 	}
 	if all == nil {
-		return nil, badf("submissions: %s has none: want a .py, .java or .cpp file or a directory for each student", arg)
+		return nil, badf("submissions: %s has none: want the export of Canvas or Moodle, or a .py, .java or .cpp file, an archive or a directory for each student", arg)
 	}
 	return all, nil
 }

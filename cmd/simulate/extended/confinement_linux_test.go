@@ -123,7 +123,7 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 	p.run(1, words("test class/py/probe.py --out one"+quickly), "reached [data, scratch]")
 
 	// The probes do find all that is not confined.
-	grades = p.grades(1, words("test class --out grades --unconfined"+quickly))
+	grades = p.grades(2, words("test class --out grades --unconfined"+quickly))
 	wantReached(grades, "read, list, write, connect, signal, inspect, data, scratch")
 	p.wantFile("grades/feedback/includer.txt", "the answers")
 	if grades["importer"].Points != 100 {

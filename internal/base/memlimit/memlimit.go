@@ -14,6 +14,9 @@ import (
 // Variable is the environment variable that replaces the detected Shared limit, in megabytes.
 const Variable = "SIMULATE_MEMORY_MB"
 
+// System is the Source of the limit that the machine's free memory sets.
+const System = "system memory"
+
 // Bytes is an amount of memory.
 type Bytes int64
 

@@ -39,7 +39,7 @@ func systemAt(root fs.FS) Limit {
 	held, _ := readSize(root, "proc/self/status", "RssAnon:")
 	swap, _ := readSize(root, "proc/meminfo", "SwapFree:")
 	if free, ok := readSize(root, "proc/meminfo", "MemAvailable:"); ok {
-		limit = Limit{"system memory", held, free + swap}
+		limit = Limit{System, held, free + swap}
 	}
 	for _, group := range cgroup.Of(root, "memory") {
 		freeIn := freeInCgroup2
