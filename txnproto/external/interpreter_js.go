@@ -22,7 +22,7 @@ var interpreter = sync.OnceValue(func() *pyodide {
 	if p.object.IsUndefined() {
 		return nil
 	}
-	for _, name := range append(pythonServer, "interleave_browser") {
+	for _, name := range append(pythonServer, "interleave_portable", "interleave_browser") {
 		p.object.Call("define", name, libraryFile(name+".py"))
 	}
 	p.ask = js.FuncOf(func(_ js.Value, args []js.Value) any {

@@ -20,7 +20,8 @@ import (
 	"time"
 )
 
-// The release of Pyodide, and the hash of its package as npm's lock files have it.
+// The release of Pyodide, and the hash of its package as npm's lock files have it. With a later Python, add its new names to
+// interleave_portable.py in package external.
 const (
 	pyodideVersion   = "314.0.8"
 	pyodideIntegrity = "sha512-74Wq1kXOC+CCEzAfxuRAO701nAcCMLjf8NrwvWpu8S41dVMXwXmLQ05dYB+F4e46AdnGo0oq7YHSVUpHsoarLQ=="

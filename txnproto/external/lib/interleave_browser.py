@@ -11,6 +11,7 @@ from typing import NoReturn
 
 from interleave import _effects
 from interleave_loader import Loader
+from interleave_portable import check
 from interleave_server import Server
 
 
@@ -47,6 +48,7 @@ class Session:
         def declare() -> None:
             self.write(b"interleave 1\n")
             self.loader = TextLoader(path)
+            check(path, text)
             self.server.declare(self.loader)
 
         return self.run(declare)

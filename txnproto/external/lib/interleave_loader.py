@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import __future__
+
 import functools
 import os
 import sys
@@ -28,12 +30,17 @@ def has_packages(directory: str) -> bool:
         return False
 
 
+def compile_own(source: bytes, path: str) -> CodeType:
+    """Compile a user's file. As in Python 3.14, no version then evaluates its annotations."""
+    return compile(source, path, "exec", __future__.annotations.compiler_flag, dont_inherit=True)
+
+
 class Loader:
     """Runs the file anew for each shard, so that shards share no variables."""
 
     def __init__(self, path: str) -> None:
         with open(path, "rb") as file:
-            self.code = compile(file.read(), path, "exec", dont_inherit=True)
+            self.code = compile_own(file.read(), path)
         # The two differ if the file is a symbolic link.
         paths = [os.path.abspath(path), os.path.realpath(path)]
         self.directories = [os.path.dirname(p) for p in paths]
@@ -64,7 +71,7 @@ class Loader:
         def get_code(loader: SourceFileLoader, name: str) -> CodeType | None:
             if self.is_installed(os.fspath(loader.path)):
                 return original(loader, name)
-            return loader.source_to_code(loader.get_data(loader.path), loader.path)
+            return compile_own(loader.get_data(loader.path), loader.path)
 
         SourceFileLoader.get_code = get_code  # type: ignore[method-assign]
 
