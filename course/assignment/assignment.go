@@ -54,6 +54,7 @@ type Case struct {
 	Title    string // may be ""
 	Schedule *schedule.Schedule
 	expected expectation
+	written  []string // the same, in the words of the file
 }
 
 // Source is all that defines an assignment, in a form that another process can parse.

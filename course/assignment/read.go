@@ -282,6 +282,7 @@ func (r reader) expect(n ast.Node, c *Case) error {
 	return r.each(n, "expect", func(text string) error {
 		more, err := parseExpectation(text, c.Schedule)
 		c.expected = append(c.expected, more...)
+		c.written = append(c.written, input.Printable(strings.ReplaceAll(text, "\n", "; ")))
 		return cmp.Or(err, c.expected.checkConsistent())
 	})
 }

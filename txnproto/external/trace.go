@@ -92,6 +92,7 @@ func appendBounded(lines []string, text string) []string {
 
 func (t *tracer) noteKill(victim *branch, killed bool) {
 	if t.isActive() && victim != nil && killed {
+		t.call.Killed = append(t.call.Killed, t.log.Names.Txn(victim.tx.ID))
 		t.note("kills %s", t.log.Names.Txn(victim.tx.ID))
 	} else if t.isActive() && victim != nil {
 		t.note("cannot kill %s, which has prepared", t.log.Names.Txn(victim.tx.ID))

@@ -65,7 +65,7 @@ func TestEditor(t *testing.T) {
 
 		p.Open(address + "?again#view=protocol")
 		p.Wait(testEnded + " && " + shows(".explain", "Wrong"))
-		if code := p.Download(".actions > :nth-last-child(2)", "mine.py"); !strings.Contains(code, "other_exclusive:\n                print('blocks', op.key)\n") {
+		if code := p.Download("#download", "mine.py"); !strings.Contains(code, "other_exclusive:\n                print('blocks', op.key)\n") {
 			t.Errorf("the download is\n%s", code)
 		}
 		selectInCode(p, "and "+wrongLine)
@@ -79,11 +79,57 @@ func TestEditor(t *testing.T) {
 			p.Click("#accept-code")
 			p.Wait(shows(".cause", "name '"+code+"' is not defined"))
 		}
-		choose(p, "#drafts", "1")
+		p.Click("#drafts")
+		p.Click(".versions li:nth-child(3) .link")
 		p.Wait("document.getElementById('code').value.includes(\"print('blocks'\")")
 
+		// An assignment has a draft of its own, which earns nothing yet.
 		visit(p, "view=protocol&assignment=wound-wait")
-		p.Wait(testEnded + " && " + shows(".cause", "observed:") + " && " + shows(".debugger", "waits for"))
+		p.Wait(testEnded + " && " + shows(".verdict", "0 of 100 points") + " && !document.querySelector('.verdict .bad') && " + holds(external.PythonStarter()))
+		p.Wait(shows(".task", "A retry keeps its age.") + " && " + shows(".requirements", "T2 aborts, T1 commits"))
+		p.Click(".requirements li:nth-child(6) button")
+		p.Wait(shows(".explain", "access(T2, update x) → aborted (wait-die), at mine.py:31, but the assignment expects that T2 waits"))
+		audit(t, p)
+	})
+}
+
+func TestEditorRefusesWhatTheCommandLineWould(t *testing.T) {
+	t.Parallel()
+	needsPyodide(t)
+	address := listen(t, Handler(built(t)))
+	const nodes = `import dataclasses
+@dataclasses.dataclass
+class Node:
+    others: List[Node]
+    def __repr__(self): return f"{self.others[:]}"
+    def __hash__(self): return hash(tuple(self.others))
+    def __getattr__(self, name): return self.missing
+a, b = Node([]), Node([])
+a.others.append(b), b.others.append(a)
+def depth(n): return n and 1 + max(depth(m) for m in [n - 1])
+def plain(n): return n and 1 + plain(n - 1)
+`
+	browser.Each(t, browser.Look{Still: true}, func(t *testing.T, p *browser.Page) {
+		p.Open(address + "#view=protocol")
+		p.Wait(testEnded)
+		for _, c := range []struct{ line, selector, want string }{
+			{"a == b", ".cause", "RecursionError"},
+			{"repr(a)", ".cause", "RecursionError"},
+			{"hash(a)", ".cause", "RecursionError"},
+			{"a.missing", ".cause", "RecursionError"},
+			{"x, y = [], []; x.append(y), y.append(x); x == y", ".status", "RecursionError"},
+			{`f"{op.kind + "!"}"`, ".cause", "must also run on Python 3.9"},
+			{"if tx.id == 1 and op.key == 1: depth(100), plain(900)", ".verdict", "No failure in"},
+		} {
+			typeCode(p, starterWith(c.line)+nodes)
+			p.Wait(shows(c.selector, c.want) + " && " + testEnded)
+			if text := p.Text(c.selector); c.want == "RecursionError" && !strings.Contains(text, "mine.py:") {
+				t.Errorf("%s: the error has no line: %s", c.line, text)
+			}
+		}
+		for _, fault := range p.TakeFaults() {
+			t.Log(fault) // Pyodide reports the overflow of the lists.
+		}
 	})
 }
 

@@ -25,6 +25,9 @@ type replayParams struct {
 	Source
 	Schedule string `json:"schedule"` // on a cluster, or in the notation of textbooks
 	Retry    bool   `json:"retry"`
+	// Property is the one whose failure the schedule shows, or "". It may belong to the Assignment, which is as in a TestRequest.
+	Property   string `json:"property"`
+	Assignment string `json:"assignment"`
 }
 
 // Replay is the execution of a schedule, with a step for each call of a controller.
@@ -67,13 +70,12 @@ func (w *worker) replay(_ context.Context, params replayParams, _ webapi.Progres
 	if err != nil {
 		return nil, err
 	}
-	execute := executeTextbook
+	var executed *calltrace.Replay
 	if suite.IsClusterSchedule(params.Schedule) {
-		execute = func(p *txnproto.Protocol, text string, _ bool) (*calltrace.Replay, error) {
-			return suite.Trace(p, text)
-		}
+		executed, err = suite.Trace(protocol, params.Schedule)
+	} else {
+		executed, err = executeTextbook(protocol, params)
 	}
-	executed, err := execute(protocol, params.Schedule, params.Retry)
 	if err != nil {
 		return nil, err
 	}
@@ -95,8 +97,8 @@ func (w *worker) replay(_ context.Context, params replayParams, _ webapi.Progres
 }
 
 // executeTextbook runs a schedule on one node. The result has a single step, with all calls.
-func executeTextbook(p *txnproto.Protocol, text string, retry bool) (*calltrace.Replay, error) {
-	in, err := course.Read("schedule", text, course.Textbook)
+func executeTextbook(p *txnproto.Protocol, params replayParams) (*calltrace.Replay, error) {
+	in, err := course.Read("schedule", params.Schedule, course.Textbook)
 	if err != nil {
 		return nil, err
 	} else if in.Schedule == nil {
@@ -105,7 +107,7 @@ func executeTextbook(p *txnproto.Protocol, text string, retry bool) (*calltrace.
 	var log calltrace.Log
 	var result *stepwise.Result
 	err = pool.CatchPanic(func() (err error) {
-		result, err = stepwise.Run(p.Name, nil, in.Schedule, stepwise.Options{Retry: retry, Calls: &log})
+		result, err = stepwise.Run(p.Name, nil, in.Schedule, stepwise.Options{Retry: params.Retry, Calls: &log})
 		return err
 	})
 	r := &calltrace.Replay{Shards: 1, Steps: []calltrace.Step{{Trace: log.Calls}}, Omits: log.IsFull()}
@@ -118,6 +120,12 @@ func executeTextbook(p *txnproto.Protocol, text string, retry bool) (*calltrace.
 		r.Cause = []string{"No transaction can proceed: " + result.Waits.String()}
 	case !result.Kept:
 		r.Cause = slices.Concat(result.Anomalies...)
+	case params.Assignment != "" && params.File == "":
+		a, err := readAssignment(params.Assignment)
+		if err != nil {
+			return nil, err
+		}
+		a.MarkContradiction(params.Property, result, log.Calls)
 	}
 	return r, nil
 }

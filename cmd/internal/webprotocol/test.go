@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"slices"
 
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webschedule"
@@ -40,6 +39,8 @@ type Report struct {
 	Properties []Property         `json:"properties"` // those that have a result
 	Pending    []string           `json:"pending"`    // the names of the others
 	Complete   bool               `json:"complete"`
+	Passed     bool               `json:"passed"` // the whole test
+	Marks      []Mark             `json:"marks"`  // of the assignment's requirements
 	// First is the name of the failure to begin with, or "".
 	First string `json:"first"`
 	// Problem says why the code does not load, or is "".
@@ -113,8 +114,12 @@ func (w *worker) endTest() {
 
 func startTest(ctx context.Context, request TestRequest, protocol *txnproto.Protocol, file *protofile.File) (_ *runningTest, err error) {
 	t := &runningTest{request: request, file: file}
-	if t.assignment, err = readAssignment(request); err != nil {
-		return nil, err
+	if request.Assignment != "" && request.File != "" {
+		return nil, errNeedsEditor
+	} else if request.Assignment != "" {
+		if t.assignment, err = readAssignment(request.Assignment); err != nil {
+			return nil, err
+		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	test := &prototest.Test{
@@ -132,19 +137,6 @@ func startTest(ctx context.Context, request TestRequest, protocol *txnproto.Prot
 		stop()
 	}
 	return t, nil
-}
-
-func readAssignment(r TestRequest) (*assignment.Assignment, error) {
-	switch {
-	case r.Assignment == "":
-		return nil, nil
-	case r.File != "":
-		return nil, errNeedsEditor
-	case slices.Contains(assignment.Names(), r.Assignment):
-		return assignment.Shipped(r.Assignment).Parse()
-	default:
-		return assignment.Source{Name: "assignment.yaml", Text: []byte(r.Assignment)}.Parse()
-	}
 }
 
 func (t *runningTest) describe() *Report {
@@ -178,11 +170,15 @@ func (t *runningTest) describe() *Report {
 		r.Verdict.Text = fmt.Sprintf("No failure in %d quick properties", checked)
 		r.Detail = []string{"Many bugs need more transactions, several shards or a leader change. Only the whole test has those."}
 	default:
+		r.Passed = true
 		r.Verdict = webschedule.Phrase{Text: fmt.Sprintf("Passes %d properties", checked), Tone: webschedule.Good}
 		r.Detail = []string{fmt.Sprintf("It was tested at the isolation level %s%s. %s", t.report.Isolation, prototest.Limits(t.report.Scope), t.report.Disclaimer())}
 	}
 	if r.Complete && t.assignment != nil && t.assignment.Advice(t.report) != "" {
 		r.Detail = append(r.Detail, t.assignment.Advice(t.report))
+	}
+	if t.assignment != nil {
+		r.addPoints(t.assignment, t.results, r.Complete && !t.request.Quick)
 	}
 	return r
 }

@@ -2,6 +2,7 @@
 //
 //	protocol.test, until the report is complete ─► protocol.replay, for the failure that is shown
 //	protocol.compare, for the code of the editor
+//	protocol.assignment, for the page of one that does not come with the program
 //
 // The protocol is either a file of simulate serve, or the code of the editor. Their workers differ from those of the other views:
 //
@@ -31,6 +32,7 @@ func Methods() []webapi.Method {
 	return []webapi.Method{
 		webapi.NewMethod("protocol.test", w.test),
 		webapi.NewMethod("protocol.replay", w.replay),
+		webapi.NewMethod("protocol.assignment", describeAssignment),
 		webapi.NewMethod("protocol.compare", w.compare),
 	}
 }
@@ -40,25 +42,18 @@ type StartData struct {
 	FileName    string       `json:"fileName"`
 	Starter     string       `json:"starter"`
 	Library     string       `json:"library"`
-	Assignments []Assignment `json:"assignments"`
-}
-
-// Assignment is one that comes with the program.
-type Assignment struct {
-	Name  string `json:"name"`
-	Title string `json:"title"`
-	Text  string `json:"text"`
+	Assignments []Assignment `json:"assignments"` // those that come with the program
 }
 
 // Start computes the StartData.
-func Start(context.Context) (*StartData, error) {
+func Start(ctx context.Context) (*StartData, error) {
 	start := &StartData{FileName: filepath.Base(external.EditorPath), Starter: external.PythonStarter(), Library: external.PythonLibrary()}
 	for _, name := range assignment.Names() {
-		a, err := assignment.Shipped(name).Parse()
+		a, err := describeAssignment(ctx, assignmentParams{name}, nil)
 		if err != nil {
 			return nil, err
 		}
-		start.Assignments = append(start.Assignments, Assignment{name, a.Title, string(a.Source.Text)})
+		start.Assignments = append(start.Assignments, *a)
 	}
 	return start, nil
 }

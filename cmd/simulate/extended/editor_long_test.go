@@ -36,7 +36,7 @@ func TestEditorGivesTheNativeResults(t *testing.T) {
 	for _, code := range codes {
 		title, _, _ := strings.Cut(code, "\n")
 		page.Eval(fmt.Sprintf("Object.assign(document.getElementById('code'), {value: %q}).dispatchEvent(new Event('input'))", code), nil)
-		p.write("mine.py", page.Download(".actions > :nth-last-child(2)", "mine.py"))
+		p.write("mine.py", page.Download("#download", "mine.py"))
 		page.Click("#whole-test")
 		page.WaitAcrossReloads("document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(document.querySelector('.verdict').innerText)")
 		verdict := page.Text(".verdict")

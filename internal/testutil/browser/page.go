@@ -37,6 +37,35 @@ func newPage(t testing.TB, w *wire, look Look, downloads string) *Page {
 	return p
 }
 
+// NewTab returns an empty page of the same browser. It has a window of its own, since a hidden tab draws nothing.
+func (p *Page) NewTab() *Page {
+	p.t.Helper()
+	var created struct{ Context string }
+	p.wire.call("browsingContext.create", object{"type": "window"}, &created)
+	tab := *p
+	tab.context = created.Context
+	tab.Resize(1366, 768)
+	return &tab
+}
+
+// Focus brings the page to the front. Behind another, some keys have no effect.
+func (p *Page) Focus() {
+	p.t.Helper()
+	p.wire.call("browsingContext.activate", object{"context": p.context}, nil)
+}
+
+// Close closes the page. The browser needs another one.
+func (p *Page) Close() {
+	p.t.Helper()
+	p.wire.call("browsingContext.close", object{"context": p.context}, nil)
+}
+
+// Reload loads the page again.
+func (p *Page) Reload() {
+	p.t.Helper()
+	p.wire.call("browsingContext.reload", object{"context": p.context, "wait": "complete"}, nil)
+}
+
 // TakeFaults returns the errors that the page has not caught so far, which then do not fail the test.
 func (p *Page) TakeFaults() []string {
 	p.wire.mu.Lock()

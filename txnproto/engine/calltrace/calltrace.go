@@ -65,6 +65,7 @@ type Call struct {
 	Blockers []string
 	Failed   bool     // It has raised an exception, hung or given an invalid answer.
 	Effects  []string // such as "kills T2"
+	Killed   []string // the names of its victims
 
 	Prints []string
 	// State is the controller after the call, usually with a line for each field.

@@ -29,12 +29,26 @@ export class Memo {
 		}
 	}
 
-	/** @param {Value | undefined} value */
+	/**
+	 * @param {Value | undefined} value
+	 * @returns {boolean} false if the storage is full or forbidden
+	 */
 	set(value) {
 		try {
-			window[this.#storage].setItem(this.#key, JSON.stringify(value ?? null))
+			if (value === undefined) window[this.#storage].removeItem(this.#key)
+			else window[this.#storage].setItem(this.#key, JSON.stringify(value))
+			return true
 		} catch {
-			// The page works without it.
+			return false
+		}
+	}
+
+	/** Returns the names of the values that outlast the tab. */
+	static lastingNames() {
+		try {
+			return Object.keys(localStorage).filter(key => key.startsWith(prefix)).map(key => key.slice(prefix.length))
+		} catch {
+			return []
 		}
 	}
 }

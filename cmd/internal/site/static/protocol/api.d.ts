@@ -5,13 +5,20 @@ export type Start = StartData
 export type Methods = {
 	'protocol.test': {params: TestParams, result: Report}
 	'protocol.replay': {params: ReplayParams, result: Replay}
+	'protocol.assignment': {params: AssignmentParams, result: Assignment}
 	'protocol.compare': {params: Source, result: Comparison}
 }
 
 export interface Assignment {
 	name: string
-	title: string
 	text: string
+	title: string
+	description: string
+	requirements: Array<Requirement>
+}
+
+export interface AssignmentParams {
+	assignment: string
 }
 
 export interface Call {
@@ -81,6 +88,12 @@ export interface Listing {
 	text: string
 }
 
+export interface Mark {
+	status: string
+	failure: string
+	points?: number
+}
+
 export interface Node {
 	name: string
 	victim?: boolean
@@ -116,6 +129,8 @@ export interface ReplayParams {
 	code: string
 	schedule: string
 	retry: boolean
+	property: string
+	assignment: string
 }
 
 export interface Report {
@@ -124,10 +139,20 @@ export interface Report {
 	properties: Array<Property>
 	pending: Array<string>
 	complete: boolean
+	passed: boolean
+	marks: Array<Mark>
 	first: string
 	problem: string
 	listing: Listing
 	command: string
+}
+
+export interface Requirement {
+	name: string
+	title: string
+	schedule: string
+	text: string
+	worth: number
 }
 
 export interface Run {

@@ -1,75 +1,8 @@
-// The editor's text: a draft that survives a reload, and the keys that Python needs.
+// The editor's controls, and the keys that Python needs.
 
 import {h} from '../lib/dom.js'
-import {Memo} from '../lib/session.js'
 
-const maxEarlierDrafts = 20
-
-/** Draft is the text of one tab. A new tab begins with the text that was last edited, and whatever is replaced is kept. */
-export class Draft {
-	/** @type {Memo<string>} */
-	#own = new Memo('draft')
-	/** @type {Memo<string>} */
-	#latest = new Memo('draft', 'localStorage')
-	/** @type {Memo<{time: number, text: string}[]>} the newest first */
-	#earlier = new Memo('earlier drafts', 'localStorage')
-	#starter
-	text
-	/** @type {string | undefined} the code of a link, which is shown in place of the text, and runs only after replace */
-	offered
-
-	/** @param {string} starter */
-	constructor(starter) {
-		this.#starter = starter
-		this.text = this.#own.get() ?? this.#latest.get() ?? starter
-		this.#own.set(this.text)
-	}
-
-	get isStarter() { return this.text === this.#starter }
-	get earlier() { return (this.#earlier.get() ?? []).filter(({text}) => text !== this.text) }
-
-	/** @param {string} text */
-	edit(text) {
-		const latest = this.#latest.get()
-		if (latest !== undefined && latest !== this.text) this.#keep(latest) // It is another tab's.
-		this.text = text
-		this.#own.set(text)
-		this.#latest.set(text)
-	}
-
-	/** @param {string} [text] the starter by default */
-	replace(text = this.#starter) {
-		this.#keep(this.text)
-		this.offered = undefined
-		this.edit(text.replace(/\r\n?/g, '\n'))
-	}
-
-	/** @param {string} text */
-	#keep(text) {
-		const others = (this.#earlier.get() ?? []).filter(draft => draft.text !== text)
-		if (text !== this.#starter) this.#earlier.set([{time: Date.now(), text}, ...others].slice(0, maxEarlierDrafts))
-	}
-}
-
-/**
- * The menu of the texts that can replace a draft.
- * @param {Draft} draft
- * @param {(text?: string) => void} onReplace
- */
-export function draftMenu({earlier}, onReplace) {
-	const onchange = (/** @type {{target: HTMLSelectElement}} */ {target}) => {
-		const chosen = target.value
-		target.value = ''
-		onReplace(earlier[Number(chosen)]?.text)
-	}
-	const titleOf = (/** @type {typeof earlier[0]} */ {time, text}) =>
-		`${/^class (\w+)\(Controller/m.exec(text)?.[1] ?? 'Draft'}, ${text.trimEnd().split('\n').length} lines, ${new Date(time).toLocaleString()}`
-	return h('select', {id: 'drafts', 'aria-label': 'Replace the draft', value: '', onchange},
-		h('option', {value: '', disabled: true}, 'Drafts'),
-		h('option', {value: 'starter'}, 'The starter'),
-		earlier.map((draft, i) => h('option', {value: i}, titleOf(draft))),
-	)
-}
+/** @import {Draft} from './draft.js' */
 
 /**
  * A control that reads a text file of the user's.
@@ -131,6 +64,10 @@ function handleKey({key, shiftKey, ctrlKey, metaKey, altKey, isComposing, target
 export const textarea = (draft, {onEdit, onRun}) => h('textarea', {
 	id: 'code', 'aria-label': 'Code', 'aria-describedby': 'editor-keys', value: draft.offered ?? draft.text, readonly: draft.offered !== undefined,
 	wrap: 'off', spellcheck: 'false', autocapitalize: 'off', autocomplete: 'off',
+	onbeforeinput(/** @type {{target: HTMLTextAreaElement}} */ {target}) {
+		const replacesMost = target.selectionEnd - target.selectionStart > target.value.length / 2
+		if (replacesMost) draft.beginVersion()
+	},
 	oninput(/** @type {{target: HTMLTextAreaElement}} */ event) {
 		draft.edit(event.target.value)
 		onEdit()

@@ -11,23 +11,24 @@ import {table} from '../schedule/table.js'
 /** @import {Call, Comparison, Property, Replay, Report} from './api.js' */
 /** @import {Tester} from './tester.js' */
 
-const signs = new Map([['passed', '✓'], ['failed', '✗'], ['warning', '!'], ['skipped', '–']])
+export const signs = new Map([['passed', '✓'], ['failed', '✗'], ['warning', '!'], ['skipped', '–']])
 
 /**
  * @param {Report} report
  * @param {boolean} isQuick
  * @param {Property | undefined} shown
  * @param {(name: string) => void} onChoose
+ * @param {string[]} omitted the names of those that are shown elsewhere
  */
-export const propertyList = (report, isQuick, shown, onChoose) => h('ul', {class: 'properties', 'aria-label': 'Properties'},
+export const propertyList = (report, isQuick, shown, onChoose, omitted) => h('ul', {class: 'properties', 'aria-label': 'Properties'},
 	isQuick && report.properties.length > 0 && h('li', {}, h('b', {}, 'On one shard only:')),
-	report.properties.map(({name, status, brief}) => {
+	report.properties.filter(({name}) => !omitted.includes(name)).map(({name, status, brief}) => {
 		const content = [h('span', {'aria-hidden': true}, signs.get(status), ' '), name, h('span', {class: 'visually-hidden'}, `: ${status}, ${brief}`)]
 		return h('li', {class: signs.has(status) && status, title: brief}, status === 'failed' || status === 'warning'
 			? h('button', {type: 'button', 'aria-pressed': name === shown?.name, onclick: () => onChoose(name)}, content)
 			: content)
 	}),
-	report.pending.map(name => h('li', {class: 'pending'}, name, h('span', {class: 'visually-hidden'}, ': pending'))),
+	report.pending.filter(name => !omitted.includes(name)).map(name => h('li', {class: 'pending'}, name, h('span', {class: 'visually-hidden'}, ': pending'))),
 )
 
 /** @type {(heading: string, lines: string[]) => import('../lib/dom.js').Child} */

@@ -5,7 +5,7 @@ import {Simulator} from '../lib/simulator.js'
 import {Task} from '../lib/task.js'
 import {startSandbox} from './sandbox/host.js'
 
-/** @import {Comparison, Methods, Replay, Report} from './api.js' */
+/** @import {Assignment, Comparison, Methods, Replay, Report} from './api.js' */
 /** @typedef {{file: string, code: string}} Source */
 
 /** A replaced sandbox takes seconds to start, so a cancelled call gets time for the interrupt of an endless loop. */
@@ -36,6 +36,7 @@ export class Tester {
 
 	/** @type {Source} */
 	#source = {file: '', code: ''}
+	#assignment = ''
 	#replayed = ''
 	/** @type {Simulator<Methods>} */
 	#native = new Simulator({start: onMessage => startNativeWorker(onMessage, '&tests')})
@@ -90,6 +91,7 @@ export class Tester {
 	 */
 	run(source, assignment, quick) {
 		this.#source = source
+		this.#assignment = assignment
 		this.test.run(async options => {
 			const began = performance.now()
 			for (let known = 0; ;) {
@@ -118,17 +120,27 @@ export class Tester {
 	 */
 	show(choice) {
 		Object.assign(this, choice)
-		const {schedule} = this, retry = !this.ownSchedule && Boolean(this.failure?.retry)
+		const failure = this.ownSchedule ? undefined : this.failure
+		const request = {schedule: this.schedule, retry: Boolean(failure?.retry), property: failure?.name ?? '', assignment: this.#assignment}
 		if (this.isStale) {
 			// The next report replays it.
-		} else if (!schedule || this.report?.problem) {
+		} else if (!request.schedule || this.report?.problem) {
 			this.replay.set(undefined)
 			this.#replayed = ''
-		} else if (this.#replayed !== `${retry} ${schedule}`) {
-			this.#replayed = `${retry} ${schedule}`
-			this.replay.run(options => this.#simulator.call('protocol.replay', {...this.#source, schedule, retry}, options))
+		} else if (this.#replayed !== JSON.stringify(request)) {
+			this.#replayed = JSON.stringify(request)
+			this.replay.run(options => this.#simulator.call('protocol.replay', {...this.#source, ...request}, options))
 		}
 		this.#onChange()
+	}
+
+	/**
+	 * Returns the page of an assignment, or says what is wrong with it.
+	 * @param {Task<Assignment>} task
+	 * @param {string} assignment
+	 */
+	describe(task, assignment) {
+		return task.run(options => this.#sandbox.call('protocol.assignment', {assignment}, options))
 	}
 
 	/** @param {string} code */

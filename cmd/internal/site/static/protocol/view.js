@@ -2,19 +2,23 @@
 // simulate serve, or the editor's draft. Package webprotocol is its other half.
 
 import {catalog} from '../lib/catalog.js'
-import {commandBar, copy, download, linkButton} from '../lib/components.js'
+import {commandBar, copy, download} from '../lib/components.js'
 import {h, messageOf, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
-import {taskStatus} from '../lib/task.js'
+import {Memo} from '../lib/session.js'
+import {Task, taskStatus} from '../lib/task.js'
 import {Player} from '../schedule/player.js'
 import {revealCurrentStep, verticalLanes} from '../schedule/steps.js'
-import {Draft, draftMenu, editorKeys, fileOpener, textarea} from './editor.js'
+import {assignmentDialog, requirementList, taskCard, template, titleOf} from './assignment.js'
+import {Draft} from './draft.js'
+import {draftNotice, draftsDialog} from './drafts.js'
+import {editorKeys, fileOpener, textarea} from './editor.js'
 import {listing, revealLine} from './listing.js'
 import {cause, comparisonDialog, propertyList, scheduleInput, steps} from './results.js'
 import {Tester} from './tester.js'
 
 /** @import {Router} from '../main.js' */
-/** @import {Replay, Start} from './api.js' */
+/** @import {Assignment, Replay, Start} from './api.js' */
 /** @typedef {{target: HTMLInputElement}} ControlEvent */
 
 /**
@@ -30,6 +34,12 @@ const pauseMs = 200
 
 const files = catalog.files ?? []
 
+/** @type {Memo<string>} the assignment that a link without fields returns to */
+const lastAssignment = new Memo('assignment', 'localStorage')
+
+/** @param {Link} link */
+const share = link => copy('Link', new URL(link.href, location.href).href)
+
 class ProtocolView {
 	#root
 	#start
@@ -43,7 +53,14 @@ class ProtocolView {
 	#position = {id: ''}
 	/** @type {number | undefined} */
 	#pause
-	#isComparing = false
+	/** @type {Task<Assignment>} */
+	#page = new Task(() => this.#draw())
+	/** @type {Task<Assignment>} the check of the text in the assignment's dialog */
+	#check = new Task(() => this.#draw())
+	/** @type {string | undefined} that text, which survives if the dialog is closed */
+	#written
+	/** @type {'comparison' | 'drafts' | 'assignment' | undefined} */
+	#dialog
 	/** @type {unknown} the step that was last scrolled into view */
 	#revealed
 
@@ -56,18 +73,25 @@ class ProtocolView {
 		this.#root = root
 		this.#start = start
 		this.#router = router
-		this.#draft = new Draft(start.starter)
+		this.#draft = new Draft(start.starter, () => this.#draw())
 		verticalLanes.addEventListener('change', () => this.#draw())
-		addEventListener('keydown', event => root.isConnected && !this.#isComparing && !this.#tester.isStale && this.#player.handleKey(event))
+		addEventListener('keydown', event => root.isConnected && !this.#dialog && !this.#tester.isStale && this.#player.handleKey(event))
 	}
 
 	/** @param {Link} link */
 	open(link) {
 		const code = link.getAll('code').at(-1)?.replaceAll('\r\n', '\n')
-		this.#link = link
+		const resumed = files.length === 0 && link.without('view').fields.length === 0 && lastAssignment.get()
+		this.#setLink(resumed ? link.with('assignment', resumed) : link)
+		const assignment = this.#assignment, shipped = this.#start.assignments.find(({name}) => name === assignment)
+		if (!this.#file) lastAssignment.set(assignment)
+		this.#draft.open(assignment)
 		this.#draft.offered = code === this.#draft.text ? undefined : code
-		this.#isComparing = false
+		this.#dialog = this.#written = undefined
 		this.#tester.ownSchedule = link.get('schedule')
+		this.#tester.clear()
+		this.#page.set(shipped)
+		if (assignment && !shipped) this.#tester.describe(this.#page, assignment)
 		this.#restart()
 	}
 
@@ -82,6 +106,9 @@ class ProtocolView {
 		return isEditor ? '' : files.includes(named) ? named : files[0] ?? ''
 	}
 
+	/** The name of an assignment that comes with the program, the text of a file, or "". */
+	get #assignment() { return this.#link.get('assignment') }
+
 	/** Tests code that has nothing to do with the last. */
 	#restart() {
 		this.#tester.clear()
@@ -94,7 +121,7 @@ class ProtocolView {
 		if (this.#draft.offered !== undefined) return
 		if (this.#link.getAll('code').length > 0) this.#setLink(this.#link.without('code').with('editor', 'true'))
 		const file = this.#file
-		this.#tester.run({file, code: file ? '' : this.#draft.text}, this.#link.get('assignment'), quick)
+		this.#tester.run({file, code: file ? '' : this.#draft.text}, this.#assignment, quick)
 	}
 
 	#edited() {
@@ -112,6 +139,7 @@ class ProtocolView {
 
 	/** @param {string} [text] */
 	#replaceDraft(text) {
+		this.#dialog = undefined
 		this.#draft.replace(text)
 		this.#restart()
 		document.getElementById('code')?.focus({preventScroll: true})
@@ -119,8 +147,25 @@ class ProtocolView {
 
 	/** @param {string} assignment */
 	#setAssignment(assignment) {
-		this.#setLink(this.#link.with('assignment', assignment).with('editor', 'true'))
-		this.#restart()
+		this.open(new Link([['view', 'protocol'], assignment ? ['assignment', assignment] : ['editor', 'true']]))
+	}
+
+	/**
+	 * Opens the text of the dialog if it is valid. The author's solution comes along.
+	 * @param {string} assignment
+	 */
+	async #saveAssignment(assignment) {
+		const code = this.#draft.text
+		if (!await this.#tester.describe(this.#check, assignment)) return
+		this.#setAssignment(assignment)
+		if (this.#draft.isStarter && code !== this.#draft.text) this.#replaceDraft(code)
+	}
+
+	/** @param {'comparison' | 'drafts' | 'assignment'} [dialog] */
+	#setDialog(dialog) {
+		this.#dialog = dialog
+		this.#check.set(undefined)
+		this.#tester.comparison.set(undefined)
 	}
 
 	/** @param {string} id */
@@ -143,8 +188,8 @@ class ProtocolView {
 		try {
 			this.#render()
 		} catch (error) { // The code in the sandbox can forge a response of any shape.
-			if (this.#file || !this.#tester.report) throw error
-			this.#tester.comparison.result = this.#tester.replay.result = undefined
+			if (this.#file || !this.#tester.report && !this.#page.result) throw error
+			this.#tester.comparison.result = this.#tester.replay.result = this.#page.result = undefined
 			this.#tester.clear()
 			this.#tester.test.run(() => Promise.reject(new Error(`The code has interfered with its worker (${messageOf(error)}).`)))
 		}
@@ -159,9 +204,10 @@ class ProtocolView {
 			: listing({name: this.#start.fileName, text: this.#draft.offered ?? this.#draft.text}, call,
 				textarea(this.#draft, {onEdit: () => this.#edited(), onRun: () => this.#test(false)}))
 		render(this.#root, h('main', {'data-state': tester.isStale && tester.test.state === 'done' ? 'idle' : tester.test.state},
-			h('h1', {class: 'visually-hidden'}, 'Protocol'),
+			this.#assignment ? taskCard(this.#assignment, this.#page, this.#assignmentMenu()) : h('h1', {class: 'visually-hidden'}, 'Protocol'),
 			h('section', {class: 'code', 'aria-label': 'Source'},
 				this.#toolbar(),
+				!this.#file && draftNotice(this.#draft, this.#start.fileName, text => this.#replaceDraft(text)),
 				code,
 				h('p', {class: 'note'}, call?.executed.length
 					? 'The call has run the shaded lines. ▸ marks its answer or its failure, whose cause may be earlier.'
@@ -169,14 +215,21 @@ class ProtocolView {
 				!this.#file && editorKeys(),
 			),
 			h('section', {class: 'outcome', 'aria-label': 'Test'}, this.#draft.offered === undefined ? this.#outcome() : this.#offer()),
-		), this.#isComparing && comparisonDialog(tester.comparison, report?.verdict.tone === 'good' && !tester.isStale, () => {
-			this.#isComparing = false
-			tester.comparison.set(undefined)
-		}))
+		), this.#dialogContent())
 		if (this.#revealed === call) return
 		this.#revealed = call
 		revealCurrentStep(this.#root)
 		revealLine(this.#root)
+	}
+
+	#dialogContent() {
+		const tester = this.#tester, close = () => this.#setDialog()
+		if (this.#dialog === 'drafts') return draftsDialog(this.#draft, text => this.#replaceDraft(text), close)
+		if (this.#dialog === 'comparison') return comparisonDialog(tester.comparison, Boolean(tester.report?.passed) && !tester.isStale, close)
+		const text = this.#written ?? (this.#start.assignments.find(({name}) => name === this.#assignment)?.text || this.#assignment || template)
+		return this.#dialog && assignmentDialog(text, this.#check, {
+			onEdit: edited => { this.#written = edited }, onSave: () => this.#saveAssignment(this.#written ?? text), onClose: close,
+		})
 	}
 
 	#toolbar() {
@@ -184,15 +237,18 @@ class ProtocolView {
 		const onchange = (/** @type {ControlEvent} */ {target: {value}}) => {
 			location.hash = new Link([['view', 'protocol'], value ? ['protocol', value] : ['editor', 'true']]).href
 		}
-		const share = () => copy('Link', new URL(this.#link.without('editor').with('code', draft.offered ?? draft.text).href, location.href).href)
+		const shareCode = () => share(this.#link.without('editor').with('code', draft.offered ?? draft.text))
 		return h('header', {class: 'row'},
 			files.length > 0
 				? h('select', {'aria-label': 'Protocol', value: file, onchange}, files.map(name => h('option', {value: name}, name)), h('option', {value: ''}, 'Editor'))
 				: h('h2', {}, fileName),
 			!file && h('span', {class: 'row push actions'},
-				draft.offered === undefined && [draftMenu(draft, text => this.#replaceDraft(text)), fileOpener('Open', '.py', text => this.#replaceDraft(text))],
-				linkButton('Download', () => download(fileName, draft.offered ?? draft.text)),
-				linkButton('Share link', share),
+				draft.offered === undefined && [
+					h('button', {type: 'button', id: 'drafts', class: 'link', 'aria-haspopup': 'dialog', onclick: () => this.#setDialog('drafts')}, 'Drafts'),
+					fileOpener('Open', '.py', text => this.#replaceDraft(text)),
+				],
+				h('button', {type: 'button', id: 'download', class: 'link', onclick: () => download(fileName, draft.offered ?? draft.text)}, 'Download'),
+				h('button', {type: 'button', id: 'share-code', class: 'link', onclick: shareCode}, 'Share this code'),
 			),
 			!file && h('details', {class: 'library'}, h('summary', {}, 'The library'), h('pre', {tabindex: 0}, library)),
 		)
@@ -206,7 +262,7 @@ class ProtocolView {
 		return h('div', {class: 'card offer'},
 			h('h2', {}, 'This code comes from a link'),
 			h('p', {}, 'It has not run. It would run in a sandbox of this browser, without access to the network, your files or this site’s data.',
-				!this.#draft.isStarter && ' It would replace your draft, which stays in the menu “Drafts”.'),
+				!this.#draft.isStarter && ' It would replace your draft, which stays under “Drafts”.'),
 			h('div', {class: 'row'},
 				h('button', {type: 'button', id: 'accept-code', class: 'button primary', onclick: () => this.#replaceDraft(this.#draft.offered)}, 'Run this code'),
 				h('button', {type: 'button', class: 'button', onclick: decline}, 'Open my draft'),
@@ -215,9 +271,14 @@ class ProtocolView {
 	}
 
 	#outcome() {
-		const tester = this.#tester, {report, replay, isStale} = tester
+		const tester = this.#tester, {report, replay, isStale} = tester, requirements = this.#page.result?.requirements ?? []
+		const failure = tester.ownSchedule ? undefined : tester.failure
+		const choose = (/** @type {string} */ name) => {
+			this.#show(name, '')
+			this.#root.querySelector('.cause')?.scrollIntoView({block: 'nearest'})
+		}
 		const compare = () => {
-			this.#isComparing = true
+			this.#dialog = 'comparison'
 			tester.compare(this.#draft.text)
 		}
 		return [
@@ -230,13 +291,16 @@ class ProtocolView {
 						h('button', {type: 'button', id: 'compare', class: 'button', onclick: compare}, 'Compare'),
 					]),
 			),
-			!this.#file && this.#assignment(),
-			tester.startStatus ? h('p', {class: 'status running', role: 'status'}, tester.startStatus) : taskStatus(tester.test, 'Testing'),
+			!this.#file && !this.#assignment && this.#assignmentMenu(),
+			tester.startStatus
+				? h('p', {class: 'status running', role: 'status'}, tester.startStatus)
+				: this.#page.state !== 'failed' && taskStatus(tester.test, 'Testing'),
+			requirements.length > 0 && requirementList(requirements, report?.marks ?? [], {isStale, shown: failure?.name, onChoose: choose}),
 			report && h('div', {class: isStale ? 'report stale' : 'report', inert: isStale},
 				report.problem && h('section', {class: 'cause'}, h('h2', {}, 'Error'), h('pre', {}, report.problem)),
-				propertyList(report, tester.isQuick, tester.ownSchedule ? undefined : tester.failure, name => this.#show(name, '')),
+				propertyList(report, tester.isQuick, failure, choose, requirements.map(({name}) => name)),
 				report.detail.map(text => h('p', {class: 'muted'}, text)),
-				cause(tester, name => this.#show(name, '')),
+				cause(tester, choose),
 				!report.problem && scheduleInput(tester.schedule, schedule => this.#show(tester.chosen, schedule)),
 				replay.state === 'failed' && taskStatus(replay, 'Replaying'),
 				replay.result ? h('div', {class: replay.stale ? 'replay stale' : 'replay', inert: replay.stale}, steps(replay.result, this.#player))
@@ -245,19 +309,23 @@ class ProtocolView {
 		]
 	}
 
-	/** The assignment is the name of one that comes with the program, or the text of a file. */
-	#assignment() {
-		const given = this.#link.get('assignment'), {assignments} = this.#start, shipped = assignments.find(({name}) => name === given)
-		const choose = (/** @type {ControlEvent} */ {target: {value}}) => this.#setAssignment(value)
+	#assignmentMenu() {
+		const given = this.#assignment, {assignments} = this.#start, isOwn = (/** @type {string} */ text) => text && !assignments.some(({name}) => name === text)
+		const own = [...new Set([...this.#draft.versions.map(({assignment}) => assignment), given])].filter(isOwn).toSorted()
+		const onchange = (/** @type {ControlEvent} */ {target: {value}}) => {
+			this.#setAssignment(value)
+			document.getElementById('assignment')?.focus() // The menu may have moved.
+		}
+		const shareAssignment = () => share(new Link([['view', 'protocol'], ['assignment', given]]))
 		return h('div', {class: 'row assignment'},
-			h('label', {class: 'row'}, h('span', {class: 'muted'}, 'Assignment'), h('select', {value: given, onchange: choose},
+			h('label', {class: 'row'}, h('span', {class: 'muted'}, 'Assignment'), h('select', {id: 'assignment', value: given, onchange},
 				h('option', {value: ''}, 'None'),
 				assignments.map(({name, title}) => h('option', {value: name}, title)),
-				given && !shipped && h('option', {value: given}, 'From a file or a link'),
+				own.map(text => h('option', {value: text}, titleOf(text))),
 			)),
-			fileOpener('Open an assignment', '.yaml,.yml', text => this.#setAssignment(text)),
-			given && !shipped && linkButton('Download', () => download('assignment.yaml', given), 'Download the assignment'),
-			given && h('details', {}, h('summary', {}, 'What it requires'), h('pre', {tabindex: 0}, shipped?.text ?? given)),
+			fileOpener('Open a file', '.yaml,.yml', text => this.#setAssignment(text)),
+			h('button', {type: 'button', id: 'edit-assignment', class: 'link', onclick: () => this.#setDialog('assignment')}, given ? 'Edit' : 'Write one'),
+			given && h('button', {type: 'button', id: 'share-assignment', class: 'link', title: 'The link has none of your code.', onclick: shareAssignment}, 'Share link'),
 		)
 	}
 }

@@ -8,6 +8,12 @@ const reportMs = 1000
 const heartbeatMs = 1000
 
 /**
+ * Python raises RecursionError once recursion through C, as in __eq__, has used this much of its stack. That stack is in the
+ * module's memory, whereas the browser's own overflows sooner than it fills: in Chromium, from about 170 kB of it.
+ */
+const stackBytes = 112 * 1024
+
+/**
  * @param {Record<string, Uint8Array<ArrayBuffer>>} files
  * @param {(message: import('./host.js').SandboxMessage) => void} send
  */
@@ -23,12 +29,9 @@ async function start(files, send) {
 		indexURL: 'file:///', createPyodideModule: runtime.default, lockFileContents: text('pyodide-lock.json'), env: {PYTHONHASHSEED: '0'},
 	})
 	self.fetch = blockedFetch
-	const discard = {write: (/** @type {Uint8Array} */ bytes) => bytes.length}
-	pyodide.setStdout(discard)
-	pyodide.setStderr(discard)
 	pyodide.setStdin({stdin: () => null})
 	Object.assign(self, {
-		python: interpreterOf(pyodide, () => send({kind: 'heartbeat'})),
+		python: interpreterOf(pyodide, send),
 		onReady: () => send({kind: 'ready'}),
 		onProgress: (/** @type {number} */ fraction) => send({kind: 'progress', fraction}),
 		onResponse: (/** @type {string} */ json) => send({kind: 'response', json}),
@@ -39,10 +42,35 @@ async function start(files, send) {
 }
 
 /**
+ * Limits recursion, and returns a function that explains an overflow of the browser's stack. One can still occur where no Python
+ * code runs between the levels, as in a comparison of two lists that contain each other. Pyodide then prints a traceback, and ends.
  * @param {any} pyodide
- * @param {() => void} onHeartbeat is called now and then, while Python keeps returning
  */
-function interpreterOf(pyodide, onHeartbeat) {
+function guardStack(pyodide) {
+	/* oxlint-disable no-underscore-dangle -- These are the names of the C functions. */
+	const c = pyodide._module
+	c._PyUnstable_ThreadState_SetStackProtection(c._PyThreadState_Get(), c._emscripten_stack_get_current() - stackBytes, stackBytes)
+	/* oxlint-enable no-underscore-dangle */
+	const kept = 20_000, decoder = new TextDecoder()
+	let printed = ''
+	const write = (/** @type {Uint8Array} */ bytes) => {
+		printed = (printed + decoder.decode(bytes.subarray(-kept))).slice(-kept)
+		return bytes.length
+	}
+	pyodide.setStdout({write})
+	pyodide.setStderr({write})
+	return () => {
+		const [, file, line, method] = /File "\.\/(.*)", line (\d+) in (.*)/.exec(printed.slice(printed.lastIndexOf('Stack (most'))) ?? []
+		return `RecursionError: maximum recursion depth exceeded${file ? `\n${file}:${line} in ${method}` : ''}`
+	}
+}
+
+/**
+ * @param {any} pyodide
+ * @param {(message: import('./host.js').SandboxMessage) => void} send gets a heartbeat now and then, while Python keeps returning
+ */
+function interpreterOf(pyodide, send) {
+	const explainOverflow = guardStack(pyodide)
 	let deadline = Infinity, lastHeartbeat = 0
 	// Python polls this "buffer" for a signal. A getter needs no second thread, and so no shared memory.
 	const sigint = 2
@@ -59,12 +87,17 @@ function interpreterOf(pyodide, onHeartbeat) {
 		const now = performance.now()
 		if (now > lastHeartbeat + heartbeatMs) {
 			lastHeartbeat = now
-			onHeartbeat()
+			send({kind: 'heartbeat'})
 		}
 		deadline = now + limitMs
-		const output = method(...args)
-		deadline = Infinity
-		return output
+		try {
+			return method(...args)
+		} catch (error) {
+			if (/call stack size|too much recursion/.test(String(error))) send({kind: 'failure', reason: explainOverflow()})
+			throw error
+		} finally {
+			deadline = Infinity
+		}
 	}
 	const define = pyodide.runPython(`import sys
 lambda name, source: exec(compile(source, "<interleave>", "exec"), vars(sys.modules.setdefault(name, type(sys)(name))))`)
