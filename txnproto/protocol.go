@@ -126,6 +126,9 @@ type Protocol struct {
 	// which a transaction may lock rows that it has not accessed, as with lock escalation. 0 or nil
 	// means never.
 	Coarse func(p Params) int
+	// Polls declares that a waiter learns by a timer that it may proceed. The conformance suite then does not take that
+	// for a lost wakeup.
+	Polls bool
 	// WaitClauses declares that the controller honours Op.Wait and Op.Timeout (NOWAIT, SKIP
 	// LOCKED and lock timeouts).
 	WaitClauses bool

@@ -1,8 +1,9 @@
-// Package prototest implements simulate test: the conformance suite, a check of determinism and a short fuzz, for one
+// Package prototest implements simulate test: the conformance suite, a check of determinism and simulations, for one
 // protocol and without go test.
 package prototest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
+	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/reports/render/suggest"
 	"interleave/sim"
@@ -37,6 +39,13 @@ const (
 	// The fuzzer's cases are few and short, since a protocol in a file is slow. Their number is fixed, so that every
 	// machine gives the same verdict.
 	fuzzCases, fuzzRequests = 12, 150
+
+	// The large cases follow them. They have largeRequests under the default search, and in proportion to another, up to maxLargeRequests.
+	largeRequests, maxLargeRequests = 10_000, 250_000
+	// coarseClients suffice to contend for coarse locks. More would all queue for one, which takes long to simulate.
+	coarseClients = 8
+	// largeLimit is no limit in practice. A hang is found by hangLimit, or by the supervisor of a file.
+	largeLimit = 24 * time.Hour
 
 	// maxPrintedSteps is the length of a schedule that still fits a screen and a command. JSON has the longer ones too.
 	maxPrintedSteps = 200
@@ -196,8 +205,8 @@ func (t *Test) withSimulations(ctx context.Context, all []property.Property, r *
 		}
 		return t.repeat(ctx)
 	}
-	help := fmt.Sprintf("%d random simulations pass their checks", fuzzCases)
-	return append(all, property.Property{Name: propertyFuzz, Help: help, Check: func() *property.Failure { return t.fuzz(ctx, r.Passed) }})
+	help := "short and long simulations pass their checks"
+	return append(all, property.Property{Name: propertyFuzz, Help: help, Check: func() *property.Failure { return t.fuzz(ctx, r) }})
 }
 
 func (t *Test) selected(all []property.Property) ([]property.Property, error) {
@@ -316,23 +325,32 @@ func FailureOf(err error, command string) *property.Failure {
 // longest is the size of a failure of a whole simulation.
 const longest = 1 << 30
 
-func (t *Test) fuzz(ctx context.Context, shrink bool) *property.Failure {
-	report, err := fuzzer.Search{
-		Space: t.space(), First: 1, Step: 1, Last: fuzzCases, Parallel: 1, NoShrinking: !shrink,
+// fuzz runs the small cases, and then the large ones. It adds their attempts to r.
+func (t *Test) fuzz(ctx context.Context, r *Report) *property.Failure {
+	small := fuzzer.Search{
+		Space: t.space(), First: 1, Step: 1, Last: fuzzCases, Parallel: 1, NoShrinking: !r.Passed,
 		NewExecutor: func() pool.Executor { return t.Engine },
 		Progress:    func(status string) { t.Progress("testing fuzz, " + status) },
-	}.Run(ctx)
-	if err != nil {
-		return FailureOf(err, "")
 	}
-	if len(report.Failures) == 0 && report.Commits() == 0 {
-		return &property.Failure{NotExercised: true, Text: "no transaction commits"}
-	} else if len(report.Failures) == 0 {
-		return nil
+	large := small
+	large.Large = max(1, int(min(int64(t.Search.Schedules)*largeRequests/int64(property.DefaultSearch.Schedules), maxLargeRequests)))
+	large.Seed, large.Last, large.Timeout = rng.Seed(t.Search.Seed), large.LargeCases(), largeLimit
+	if t.Search.Waives(property.Conflicts) {
+		large.MaxClients = coarseClients
 	}
-	f := report.Failures[0]
-	if report.Shrunk != nil {
-		f = report.Shrunk
+	for _, search := range []fuzzer.Search{small, large} {
+		report, err := search.Run(ctx)
+		if err != nil {
+			return FailureOf(err, "")
+		}
+		r.Attempts += report.Attempts()
+		if len(report.Failures) > 0 {
+			f := cmp.Or(report.Shrunk, report.Failures[0])
+			return FailureOf(fmt.Errorf("%s: %s", f.Kind, f.Message), f.Command)
+		}
+		if report.Commits() == 0 {
+			return &property.Failure{NotExercised: true, Text: "no transaction commits"}
+		}
 	}
-	return FailureOf(fmt.Errorf("%s: %s", f.Kind, f.Message), f.Command)
+	return nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 	"interleave/txnproto/conformance/suite"
 	"interleave/txnproto/engine/calltrace"
 )
@@ -38,9 +39,13 @@ func (r Replay) Text(style layout.Styler) string {
 	const stepWidth = 16
 	var t layout.Text
 	t.Line(style.Faint(layout.Pad("step", stepWidth) + "shard, transaction and call"))
-	for i, step := range r.Steps {
-		if i > 0 && step.Calls == nil && step.Step == r.Steps[i-1].Step {
-			continue // A timer can repeat thousands of times.
+	for i := 0; i < len(r.Steps); i++ {
+		step := r.Steps[i]
+		for ; i+1 < len(r.Steps) && r.Steps[i+1].Calls == nil && r.Steps[i+1].Step == step.Step; i++ {
+			step.Waited += r.Steps[i+1].Waited // A timer can repeat thousands of times.
+		}
+		if step.Waited > 0 {
+			step.Step += " +" + units.Duration(step.Waited) + " "
 		}
 		t.Line(strings.TrimSpace(layout.Pad(step.Step, stepWidth) + strings.Join(step.Calls, "\n"+layout.Pad("", stepWidth))))
 	}

@@ -54,7 +54,8 @@ type Report struct {
 	// AlsoPasses has the declarations that the protocol lacks, and with which it would pass too.
 	AlsoPasses []string `json:"also_passes_with,omitempty"`
 	property.Coverage
-	Seed uint64 `json:"seed,omitempty"` // of the random schedules
+	Attempts uint64 `json:"simulated_attempts,omitempty"` // those that have ended in the simulations of the property fuzz
+	Seed     uint64 `json:"seed,omitempty"`               // of the random schedules
 	property.Scope
 }
 
@@ -175,12 +176,22 @@ func (r *Report) Disclaimer() string {
 		tried = append(tried, "all orders of "+units.Quantity(uint64(r.Cases), "small case", "small cases"))
 	}
 	if r.Schedules > 0 {
-		tried = append(tried, units.Quantity(uint64(r.Schedules), "random schedule", "random schedules")+"; --schedules tries more")
+		tried = append(tried, units.Quantity(uint64(r.Schedules), "random schedule", "random schedules"))
+	}
+	if r.Attempts > 0 {
+		tried = append(tried, "simulations of "+units.Quantity(r.Attempts, "attempt", "attempts"))
 	}
 	if tried == nil {
 		return "This is not a proof."
 	}
-	return "This is not a proof: it tried " + strings.Join(tried, ", and ") + "."
+	last := len(tried) - 1
+	if last > 0 {
+		tried[last] = "and " + tried[last]
+	}
+	if r.Schedules > 0 || r.Attempts > 0 {
+		tried[last] += "; --schedules tries more"
+	}
+	return "This is not a proof: it tried " + strings.Join(tried, ", ") + "."
 }
 
 func properties(n int) string { return units.Quantity(uint64(n), "property", "properties") }

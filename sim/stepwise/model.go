@@ -14,15 +14,28 @@ import (
 // model returns the steps in the form from which the text and the timeline are rendered.
 func (r *Result) model() []trace.Step {
 	steps := make([]trace.Step, len(r.Steps))
+	timed := r.schedule != nil && (r.schedule.Timed || r.waitsForTimer())
 	for i := range r.Steps {
 		s := &r.Steps[i]
 		steps[i] = s.model(r.TimestampUse)
-		if r.schedule != nil && r.schedule.Timed {
+		if timed {
 			steps[i].Time = time.Duration(s.At).Round(StepTime / 100).String()
 		}
 	}
 	trace.Complete(steps, &trace.State{}, func(schedule.Txn) uint64 { return 0 }) // every attempt has a begin
 	return steps
+}
+
+// waitsForTimer reports whether an operation resumes long after the step before it. Without the times, that step would seem
+// to be the cause.
+func (r *Result) waitsForTimer() bool {
+	for i := 1; i < len(r.Steps); i++ {
+		s := &r.Steps[i]
+		if s.Late && s.Event == StepGranted && time.Duration(s.At-r.Steps[i-1].At) > StepTime/2 {
+			return true
+		}
+	}
+	return false
 }
 
 func (e StepEvent) decision() trace.Decision {

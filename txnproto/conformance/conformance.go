@@ -16,9 +16,11 @@
 //     Protocols that abort for other reasons, such as no-wait and OCC, may starve a request. So may
 //     wound-wait if it declares txnproto.DrawsBegin, a new timestamp for each attempt.
 //   - Deadlocks: a transaction that is aborted for one is on a cycle of waits, of which a member holds a lock.
+//     Cycles of up to 130 transactions end.
 //   - Recovery: prepared transactions survive a leader change at any step, and still exclude
 //     conflicting ones.
-//   - Wakeups: a waiter that aborts or times out unblocks those queued behind it.
+//   - Wakeups: a waiter that aborts or times out unblocks those queued behind it. No wait outlasts its cause until a timer
+//     expires, unless the protocol declares Polls. Only a transaction that has waited has the reason LockTimeout.
 //   - Leaks: no branch, timer, message, lock or [Leaker] state remains at the end.
 //   - No false conflicts: an uncontended transaction neither waits nor aborts, even if it
 //     accesses a row twice. Its Prepare may wait for a timer. Accesses in the order of keys do not deadlock.

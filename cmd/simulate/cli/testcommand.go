@@ -36,9 +36,9 @@ func newTestCommand(env *environment) *cobra.Command {
 		Long: `Test a protocol in a file, which runs with your rights, or a registered one. The
 test tries every order of the steps of small cases, and random schedules with
 all that the simulator may do to a protocol, including leader changes. It also
-checks that the protocol is deterministic, and runs a short fuzz. It prints a
-line for each property, and then the shortest failure with a command that
-replays it. What a file prints is shown only with --only.
+checks that the protocol is deterministic, and simulates over 10,000 requests.
+It prints a line for each property, and then the shortest failure with a command
+that replays it. What a file prints is shown only with --only.
 
 If your protocol passes, and has no declaration for reads or writes, the test
 is repeated to find those with which it passes too.
@@ -74,10 +74,10 @@ test cannot be run. A skipped property fails only if an assignment requires it.`
 	}
 	c.Flags().StringArrayVar(&cmd.params, "param", nil, "a parameter of the protocol, as `name=value`; may be repeated")
 	textVar(c, &cmd.only, "only", "the name of a property", "check only this `property`")
-	countVar(c, &cmd.schedules, "schedules", 1, 100_000_000, "search this `number` of small random schedules, as many with leader changes, and longer ones in proportion")
-	countVar(c, &cmd.seed, "seed", 0, 1_000_000_000, "draw the random schedules from this `seed`")
+	countVar(c, &cmd.schedules, "schedules", 1, 100_000_000, "search this `number` of small random schedules, as many with leader changes, and longer ones and simulations in proportion")
+	countVar(c, &cmd.seed, "seed", 0, 1_000_000_000, "draw the random schedules and the long simulations from this `seed`")
 	countVar(c, &cmd.scope.Shards, "shards", 1, prototest.MaxShards, "test on at most this `number` of shards; 1 is a single node")
-	c.Flags().StringSliceVar(&cmd.waive, "waive", nil, "do not check these `properties`, such as no-false-conflicts for locks on pages")
+	c.Flags().StringSliceVar(&cmd.waive, "waive", nil, "do not check these `properties`, such as no-false-conflicts for locks on pages, or wakeups for delays and polling")
 	cmd.grading.define(c)
 	choiceVar(c, &cmd.format, "format", []string{"text", "json", testFormatCSV, testFormatGradescope},
 		"output `format`: text, json, csv, or gradescope (results.json of one submission, which may be a directory or an archive)")

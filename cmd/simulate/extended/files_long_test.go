@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/txnproto"
+	_ "interleave/txnproto/protocols"
 )
 
 // The examples and the starter pass every test, and predict what the built-in protocols do.
@@ -47,11 +50,27 @@ func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
 		files = append(files, examplePath(name))
 	}
 	for _, file := range files {
-		for seed := range 20 {
-			// The other properties that can fail draw nothing.
-			for _, property := range []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery"} {
-				p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed), file))
-			}
+		p.passesOnEverySeed(file, "")
+	}
+	for name, flags := range correctProtocols {
+		withCorrect(t, name).passesOnEverySeed("./mine.py", flags)
+	}
+}
+
+func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
+	for _, protocol := range txnproto.Protocols() {
+		if !strings.HasPrefix(protocol.Name, "broken-") {
+			program{t, t.TempDir(), ""}.passesOnEverySeed(protocol.Name, "")
+		}
+	}
+}
+
+func (p program) passesOnEverySeed(protocol, flags string) {
+	p.t.Helper()
+	for seed := range 20 {
+		// The other properties that can fail draw nothing.
+		for _, property := range []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", "fuzz"} {
+			p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed, " ", flags), protocol))
 		}
 	}
 }

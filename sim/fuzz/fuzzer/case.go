@@ -31,6 +31,7 @@ type Case struct {
 	seed     rng.Seed
 	patience int  // recovery periods from the last healing to the end of the run
 	ordinary bool // see Size
+	large    bool // see Space.Large
 
 	phases []string      // the settings of each
 	length time.Duration // the duration, unless it follows from the faults

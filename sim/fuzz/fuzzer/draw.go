@@ -43,6 +43,9 @@ type Space struct {
 	// MaxShards, unless it is 0, limits the shards of a case.
 	MaxShards int
 	Size      Size
+	// Large, unless it is 0, replaces the cases by the LargeCases of the first protocol. Those without faults have that many
+	// requests together, and at most MaxClients clients, unless that is 0.
+	Large, MaxClients int
 }
 
 var (
@@ -65,6 +68,9 @@ const (
 
 // Case returns case number n, from 1. It depends on nothing but s and n.
 func (s Space) Case(n int) (c Case, err error) {
+	if s.Large > 0 {
+		return s.largeCase(n)
+	}
 	// Each round has every protocol once. Rotating the rounds spreads them over the parts too.
 	round := (n - 1) / len(s.Protocols)
 	index := (n - 1 + round) % len(s.Protocols)

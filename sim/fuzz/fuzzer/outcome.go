@@ -109,8 +109,8 @@ func (j judge) alone(ctx context.Context, c Case) *reports.Result {
 func (j judge) withExcuses(ctx context.Context, c Case) (outcome, error) {
 	o, err := j.execute(ctx, c)
 	if o.result != nil && !c.plan.HasFailures() {
-		// A run that reaches the time bound still completes requests, or it would have stalled.
-		if v := o.result.Verdict; v == reports.VerdictLivelocked || v == reports.VerdictVirtualTimeBound {
+		// A run that reaches the time bound still completes requests, or it would have stalled. See also largeBackoff.
+		if v := o.result.Verdict; v == reports.VerdictLivelocked && !c.large || v == reports.VerdictVirtualTimeBound {
 			o.failure, o.excuse = nil, contention
 		}
 		return o, nil

@@ -43,6 +43,15 @@ type Report struct {
 // Commits returns the number of transactions that have committed in all runs.
 func (r *Report) Commits() uint64 { return r.events["commits"] }
 
+// Attempts returns the number of those that have committed or aborted in all runs.
+func (r *Report) Attempts() uint64 {
+	attempts := r.Commits()
+	for _, n := range r.aborts { // order: a sum
+		attempts += n
+	}
+	return attempts
+}
+
 // tally counts by name.
 type tally map[string]uint64
 

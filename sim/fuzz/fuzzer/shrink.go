@@ -27,6 +27,10 @@ type shrinker struct {
 }
 
 func (s *shrinker) shrink(ctx context.Context) {
+	if s.best.c.large {
+		s.shorten(ctx)
+		return
+	}
 	for {
 		for s.first(ctx, fewerFaults(s.best.c)) {
 		}

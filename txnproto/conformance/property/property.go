@@ -9,6 +9,9 @@ import (
 // Recovery is the name of the property that has the leader changes.
 const Recovery = "recovery"
 
+// Conflicts is the name of the property that coarse locks fail.
+const Conflicts = "no-false-conflicts"
+
 // Waived is the reason for skipping a property that is in Scope.Waived.
 const Waived = "it is waived"
 
@@ -53,7 +56,7 @@ type Search struct {
 type Scope struct {
 	Shards int `json:"shards,omitempty"` // the most that a cluster has, or 0 for any number
 	// Waived has the properties that are not checked. Without no-false-conflicts, all other checks allow for coarse locks.
-	// Without recovery, they have no leader changes.
+	// Without wakeups, they allow for delays and polling. Without recovery, they have no leader changes.
 	Waived []string `json:"waived,omitempty"`
 }
 

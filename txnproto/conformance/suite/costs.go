@@ -34,13 +34,13 @@ func (x explorer) countsChecks() error {
 	if p.Avoids[txnproto.CostCheckCPU] != "" || x.isCoarse() {
 		return nil
 	}
-	rows := []txnproto.Key{1, 2, 4, 5, 7, 8, 10, 11}
+	rows := []txnproto.Key{1, 2, 5, 7, 8, 10, 11, 13}
 	var program ops
 	for _, k := range rows {
 		program = append(program, write(k))
 	}
-	d := mockhost.NewDriver(mockhost.Config{Protocol: p, Shards: 1, Keys: 12, Present: rows})
-	if _, err := d.Alone(1, program); err != nil {
+	d := x.newExecution(scheduleOf(1, program))
+	if d.Run() != nil || len(d.History) == 0 {
 		return notExercised("no transaction commits")
 	}
 	if checks := d.Shards[0].Stats().Checks; checks < uint64(len(rows)) {

@@ -79,6 +79,7 @@ func (x explorer) demanding(d mockhost.Demands) explorer {
 func (x explorer) confine(s mockhost.Schedule) mockhost.Schedule {
 	s.Shards = min(s.Shards, cmp.Or(x.search.Shards, s.Shards))
 	s.Coarse = s.Coarse || x.isCoarse() || x.search.Waives(propertyConflicts)
+	s.Delays = s.Delays || x.under.Polls || x.search.Waives(propertyWakeups)
 	// The check of deadlocks knows only which of the suite's rows are absent, and so may be covered by the lock of a gap.
 	s.Coarse = s.Coarse || x.setup != nil
 	return s
@@ -253,7 +254,7 @@ func isSameFailure(a, b error) bool {
 	anomalyB, _ := errors.AsType[anomalyError](b)
 	classes := []error{
 		mockhost.ErrStuck, mockhost.ErrFalseDeadlock, mockhost.ErrNeedlessDeadlock, mockhost.ErrUnorderedWrites,
-		mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrLeak,
+		mockhost.ErrFalseConflict, mockhost.ErrLostWakeup, mockhost.ErrFalseTimeout, mockhost.ErrLeak,
 	}
 	return isPanic(a) == isPanic(b) && anomalyA.title == anomalyB.title &&
 		!slices.ContainsFunc(classes, func(class error) bool { return errors.Is(a, class) != errors.Is(b, class) })

@@ -127,7 +127,7 @@ func TestStarvationIsClaimedOnlyByAge(t *testing.T) {
 }
 
 var badSchedules = []string{
-	"cluster(0):", "cluster(7):", "cluster(2,fast):", "cluster(1): r1(x)", "cluster(1): r1(k64)", "cluster(1): r2(k0)", "cluster(1): c0",
+	"cluster(0):", "cluster(7):", "cluster(2,fast):", "cluster(1): r1(x)", "cluster(1): r1(k256)", "cluster(1): r2(k0)", "cluster(1): c0",
 	"cluster(1,buffered): w1(k0) undo1(1)", "cluster(1): r1(k0,nowait,timeout)", "cluster(1): leader(s0)", "cluster(1): leader(s2)", "cluster(1): r1[k3..k1]", "cluster(1): retry1(T2)", "cluster(1): c99999999999999999999",
 }
 

@@ -16,7 +16,7 @@ const (
 	propertyAlone       = "single-transaction"
 	propertyRelease     = "release"
 	propertySchedules   = "larger-schedules"
-	propertyConflicts   = "no-false-conflicts"
+	propertyConflicts   = property.Conflicts
 	propertyWakeups     = "wakeups"
 	propertyStarvation  = "starvation"
 	propertyRandom      = "random-runs"
@@ -50,7 +50,7 @@ func New(p *txnproto.Protocol, search property.Search) (property.Suite, error) {
 	all = append(all, []property.Property{
 		{Name: propertySchedules, Help: "no violation, endless wait or false deadlock"},
 		{Name: propertyConflicts, Help: "no conflict on other keys, no needless deadlock"},
-		{Name: propertyWakeups, Help: "a waiter that gives up blocks nobody", IsQuick: true},
+		{Name: propertyWakeups, Help: "a wait ends as soon as its cause does", IsQuick: true},
 		{Name: propertyStarvation, Help: "the oldest request survives its conflicts", IsQuick: true},
 		{Name: propertyRandom, Help: "long schedules end, and keep the isolation"},
 		{Name: propertyRecovery, Help: "schedules with leader changes keep the isolation"},

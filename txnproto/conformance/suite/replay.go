@@ -58,7 +58,7 @@ func replayText(p *txnproto.Protocol, text string, traces bool) (*calltrace.Repl
 	steps, calls := e.Transcript()
 	for i, step := range steps {
 		r.Steps = append(r.Steps, calltrace.Step{
-			Step: step.String(), Calls: calls[i], Txn: txnproto.TxnID(step.Txn), Meaning: step.Meaning(),
+			Step: step.String(), Calls: calls[i], Txn: txnproto.TxnID(step.Txn), Waited: e.Waited(i), Meaning: step.Meaning(e.Waited(i)),
 			IsEvent: step.Kind == mockhost.StepLeader || step.Kind == mockhost.StepTick,
 		})
 	}

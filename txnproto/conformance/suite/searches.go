@@ -40,6 +40,7 @@ func (x explorer) checks() (all []check) {
 	}
 	add(propertySchedules, "pairs of operations", alone.pairs)
 	add(propertySchedules, "random schedules", func() error { return alone.random(mockhost.Small, x.share(1)) })
+	add(propertySchedules, "long cycles", alone.cycles)
 	add(propertyConflicts, "no contention", stable.disjoint)
 	add(propertyWakeups, "cancelled waiter", stable.wakeups)
 	add(propertyStarvation, "oldest request", func() error { return oldestSurvives(x.p) })
@@ -117,6 +118,33 @@ func (x explorer) pairs() error {
 	return nil
 }
 
+// cycleLengths ascend, because a cycle that fails cannot be shrunk. The last is above the limits that a detector may be given.
+var cycleLengths = []int{3, 4, 5, 6, 7, 9, 11, 17, 21, 33, 65, 130}
+
+// cycles has each of many transactions write a row, and then that of the next. The waits form a chain, which grows at its head or
+// at its tail, and which the last of them closes.
+func (x explorer) cycles() error {
+	const firstKey = 5 // The rows from here on exist.
+	for _, length := range cycleLengths {
+		for variant := range 4 {
+			s := mockhost.Schedule{Shards: 1 + 2*(variant/2)}
+			for i := range length {
+				s.Steps = append(s.Steps, mockhost.Step{Txn: i + 1, Op: write(txnproto.Key(firstKey + i))})
+			}
+			for i := range length {
+				s.Steps = append(s.Steps, mockhost.Step{Txn: i + 1, Op: write(txnproto.Key(firstKey + (i+1)%length))})
+			}
+			if variant%2 == 1 {
+				slices.Reverse(s.Steps[length:])
+			}
+			if e, err := x.try(s); err != nil {
+				return x.explain(e, err)
+			}
+		}
+	}
+	return nil
+}
+
 // interleavings are the steps of the textbooks, and the prepare on each shard.
 var interleavings = mockhost.AllSteps.Without(mockhost.StepBegin, mockhost.StepDecide, mockhost.StepInstall, mockhost.StepFinish)
 
@@ -155,7 +183,7 @@ func (x explorer) disjoint() error {
 }
 
 // wakeups has one transaction hold a row, a second wait for it and a third wait behind that one, in each order of ages. The
-// second then gives up.
+// second then gives up. If the protocol has timers, the holder also ends, and time passes.
 func (x explorer) wakeups() error {
 	x.demands.Wakeups = true
 	var result error = notExercised("no transaction waits behind one that can give up")
@@ -176,8 +204,8 @@ func (x explorer) wakeups() error {
 
 func (x explorer) wakeupsBehind(begins string, holder, quitter txnproto.Op) (exercised bool, _ error) {
 	for _, waiter := range x.operations() {
-		for _, end := range []string{"a2", "tick tick tick"} {
-			if quitter.Timeout = 0; end != "a2" && x.freedoms.WaitClauses {
+		for _, end := range []string{"a2", "tick tick tick", "c1 tick tick", "a1 tick tick"} {
+			if quitter.Timeout = 0; end == "tick tick tick" && x.freedoms.WaitClauses {
 				quitter.Timeout = mockhost.LockTimeout
 			}
 			s := scheduleOf(2, ops{holder}, ops{quitter}, ops{waiter})

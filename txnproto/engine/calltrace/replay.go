@@ -1,6 +1,10 @@
 package calltrace
 
-import "interleave/txnproto"
+import (
+	"time"
+
+	"interleave/txnproto"
+)
 
 // Replay is the execution of a schedule, as simulate schedule and the web UI show it.
 type Replay struct {
@@ -17,8 +21,9 @@ type Replay struct {
 
 // Step is one step of a Replay.
 type Step struct {
-	Step  string   `json:"step"`
-	Calls []string `json:"calls,omitempty"`
+	Step   string        `json:"step"`
+	Calls  []string      `json:"calls,omitempty"`
+	Waited time.Duration `json:"waited_ns,omitempty"` // the virtual time that passes before its calls
 
 	Txn     txnproto.TxnID `json:"-"` // 0 if it concerns none
 	Meaning string         `json:"-"` // a sentence

@@ -52,6 +52,11 @@ func (s *Shard) logCall(txn txnproto.TxnID, c loggedCall) int {
 	c.shard, c.txn = s.id, txn
 	s.seen.add(uint64(c.kind), uint64(txn), uint64(c.op), uint64(c.outcome), uint64(c.key), uint64(c.end), c.arg)
 	s.d.callLog = append(s.d.callLog, c)
+	switch c.kind {
+	case callTimer, callBlocked, callKillRefused, callResolve, callKill: // The last two count in Shard.answered.
+	default:
+		s.d.changedAt = s.Now()
+	}
 	return len(s.d.callLog) - 1
 }
 

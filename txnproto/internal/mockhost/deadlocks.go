@@ -39,7 +39,7 @@ func (e *Execution) CheckDeadlocks() error {
 		switch {
 		case !g.leads(c.txn, c.txn):
 			class = ErrFalseDeadlock
-			flaw, advice = "is on no cycle of waits", "correct the detector, or give another reason, such as no-wait or lock-timeout"
+			flaw, advice = "is on no cycle of waits", "correct the detector, or give another reason, such as no-wait"
 		case !g.cycleHas(c.txn, func(r *requests) bool { return r.several || r.unordered }):
 			flaw, advice = "is on a cycle whose members hold nothing", "does a request wait for those that are queued behind it?"
 		case requiresOrder && !g.cycleHas(c.txn, func(r *requests) bool { return r.unordered }):

@@ -1,6 +1,7 @@
 package mockhost
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,7 +18,8 @@ type Demands struct {
 	// Disjoint requires the same of a transaction that has no key in common with any other. It also requires that
 	// transactions which lock in the order of keys do not deadlock.
 	Disjoint bool
-	// Wakeups requires that a waiter which gives up blocks nobody.
+	// Wakeups requires that a transaction which has left a queue blocks nobody. Both this and Alone also require that a timer ends
+	// only a wait that has a cause; see checkAnswer.
 	Wakeups bool
 }
 
@@ -61,29 +63,33 @@ func (e *Execution) excuseIf(applies func(*transaction) bool) {
 }
 
 func (e *Execution) checkDemands() {
+	if e.timerFault != nil && e.failure == nil {
+		e.failure = e.withCalls(e.timerFault, append(e.suspects(), e.callLog[e.blamed.call].txn)...)
+	}
 	for _, t := range e.watched {
 		if e.failure == nil {
 			e.failure = e.checkUnopposed(t)
 		}
 	}
 	e.watched = slices.DeleteFunc(e.watched, (*transaction).isOver)
-	if e.Demands.Wakeups && e.failure == nil && len(e.held) == 0 && len(e.taken) <= maxWakeupSteps {
-		e.failure = e.checkWakeup()
-	}
+	e.fail(e.checkWakeup(1))
 }
 
 // checkUnopposed allows t to wait for messages, and in a prepare or a sequencer for timers.
 func (e *Execution) checkUnopposed(t *transaction) error {
-	var what string
+	var what, advice string
 	switch reason := t.a.Reason; {
 	case reason == txnproto.Constraint, reason == txnproto.LeaderChange && t.mayMeetNewLeader():
 		return nil
 	case reason != txnproto.NoReason:
 		what = fmt.Sprintf("is aborted (%v)", reason)
-	case t.disjoint && !e.inFile && !t.hasBlockers(): // It may wait for a batch of others, as in Aria.
+	case (e.given.Delays || t.disjoint && !e.inFile) && !t.hasBlockers(): // One in Go may wait for a batch of others, as in Aria.
 		return nil
 	case len(e.held) == 0 && !t.aborted() && t.isBlocked():
 		what = "waits"
+		if !t.hasBlockers() && e.Loop.Len() > 0 {
+			advice = e.adviceOnDelays()
+		}
 	default:
 		return nil
 	}
@@ -95,7 +101,7 @@ func (e *Execution) checkUnopposed(t *transaction) error {
 		hint = fmt.Sprintf("\n  (does %s(%v) release everything?)", Term(e.Protocol, "Finish", "finish"), e.all[len(e.all)-2].Outcome)
 	}
 	BlameRefusal(e.Driver, t.a, why)
-	return e.withCalls(fmt.Errorf("%w: %v %s, although %s%s", ErrFalseConflict, t.a.ID, what, why, hint), e.suspects()...)
+	return e.withCalls(fmt.Errorf("%w: %v %s, although %s%s", ErrFalseConflict, t.a.ID, what, why, cmp.Or(advice, hint)), e.suspects()...)
 }
 
 // mayMeetNewLeader reports whether a new leader may refuse t, because it does not know enough to serve it. It may not refuse
@@ -119,47 +125,60 @@ func (t *transaction) isBlocked() bool {
 // maxWakeupSteps is ample for the steps that checkWakeup looks for, with their messages.
 const maxWakeupSteps = 100
 
-// checkWakeup applies if a holder, a quitter and a waiter have asked for their only operations, and nothing else has happened but
-// the abort of the quitter. The waiter must then wait only if it would without the quitter. A timer would hide that mistake
+// checkWakeup applies if three transactions have asked for their only operations, and nothing else has happened but the end
+// of the one with the given index. The other two must then wait only if they would without it. A timer would hide that mistake
 // from any other check, because it ends the wait in time.
-func (e *Execution) checkWakeup() error {
+//
+// The second is a waiter that gives up. The first is the holder, behind which only two readers are judged, because the order of
+// other waiters is the protocol's choice.
+func (e *Execution) checkWakeup(index int) error {
+	if !e.Demands.Wakeups || e.given.Delays || e.failure != nil || len(e.held) > 0 || len(e.taken) > maxWakeupSteps {
+		return nil
+	}
 	var asked []*transaction
-	withoutQuitter := e.given
-	withoutQuitter.Steps = nil
+	without := e.given
+	without.Steps = nil
 	for _, step := range e.taken {
 		if step.Kind == StepOp {
 			asked = append(asked, e.txns[step.Txn-1])
 		}
-		ofQuitter := len(asked) > 1 && step.Txn == asked[1].number
+		ofLeaver := len(asked) > index && step.Txn == asked[index].number
 		switch {
 		case len(asked) > 3:
 			return nil
-		case step.Kind == StepBegin, step.Kind == StepOp && !ofQuitter:
-			withoutQuitter.Steps = append(withoutQuitter.Steps, step.Step)
-		case step.Kind != StepTick && step.Kind != StepDeliver && !ofQuitter:
+		case step.Kind == StepBegin, step.Kind == StepOp && !ofLeaver:
+			without.Steps = append(without.Steps, step.Step)
+		case step.Kind != StepTick && step.Kind != StepDeliver && !ofLeaver:
 			return nil
 		}
 	}
 	if len(asked) < 3 || slices.ContainsFunc(asked, func(t *transaction) bool { return len(t.ops) > 1 }) {
 		return nil
 	}
-	holder, quitter, waiter := asked[0], asked[1], asked[2]
-	if holder.aborted() || !quitter.isBusy() || quitter.a.isOpen() || waiter.aborted() || !waiter.isBlocked() {
+	leaver, rival, waiter := asked[index], asked[1-index], asked[2]
+	applies := leaver.isBusy()
+	if index == 0 {
+		applies = rival.ops[0].Kind == txnproto.Read && waiter.ops[0].Kind == txnproto.Read
+		if !waiter.isBlocked() {
+			rival, waiter = waiter, rival
+		}
+	}
+	if !applies || rival.aborted() || leaver.a.isOpen() || waiter.aborted() || !waiter.isBlocked() {
 		return nil
 	}
 	e.Demands.Wakeups = false // One comparison suffices.
-	other := NewExecution(e.protocol, withoutQuitter)
+	other := NewExecution(e.protocol, without)
 	other.start()
-	for _, step := range withoutQuitter.Steps {
+	for _, step := range without.Steps {
 		other.try(step)
 		other.deliverAll()
 	}
-	if other.txns[waiter.number-1].isBusy() {
+	if other.txns[waiter.number-1].isBusy() || index == 0 && other.txns[rival.number-1].isBusy() {
 		return nil
 	}
-	e.blame(e.lastCall(func(c loggedCall) bool { return c.txn == quitter.a.ID && c.kind == callFinish }), "it does not wake %v", waiter.a.ID)
+	e.blame(e.lastCall(func(c loggedCall) bool { return c.txn == leaver.a.ID && c.kind == callFinish }), "it does not wake %v", waiter.a.ID)
 	return e.withCalls(fmt.Errorf("%w: %v has left the queue, but %v still waits, although it would not wait for %v alone",
-		ErrLostWakeup, quitter.a.ID, waiter.a.ID, holder.a.ID), holder.a.ID, quitter.a.ID, waiter.a.ID)
+		ErrLostWakeup, leaver.a.ID, waiter.a.ID, rival.a.ID), rival.a.ID, leaver.a.ID, waiter.a.ID)
 }
 
 func (a *Attempt) isOpen() bool {

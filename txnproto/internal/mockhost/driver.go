@@ -58,6 +58,9 @@ type Driver struct {
 	stepped bool
 	held    []heldMessage
 	blamed  blame
+	// changedAt is the time of the latest call that can have freed a waiter. A timer by itself is none.
+	changedAt event.Time
+	onAnswer  func(s *Shard, b *branch, entry int) // may be nil; see Shard.answered
 
 	fileCalls *fileCalls // nil unless an Execution traces
 }

@@ -24,8 +24,10 @@ type Execution struct {
 	txns     []*transaction // by Step.Txn, from 1
 	over     int            // the first so many of txns are over
 	taken    []takenStep
-	failure  error          // it ends the execution
-	watched  []*transaction // those that are unopposed, and not over
+	failure  error // it ends the execution
+	// timerFault is a failure that was found within a call, and ends the execution after the step.
+	timerFault error
+	watched    []*transaction // those that are unopposed, and not over
 
 	stepTime time.Duration
 
@@ -45,6 +47,7 @@ type takenStep struct {
 	Step
 	firstCall     int // in the driver's log
 	firstFileCall int
+	waited        time.Duration // by a StepTick
 }
 
 const (
@@ -110,6 +113,9 @@ func (e *Execution) start() {
 	}
 	e.pass(0) // The messages of the constructors must not be overtaken.
 	e.stepped = true
+	if (e.Demands.Alone || e.Demands.Wakeups) && !e.Protocol.Sequenced { // A sequencer makes every transaction wait for its epoch.
+		e.onAnswer = e.checkAnswer
+	}
 	e.Demands.Disjoint = e.Demands.Disjoint && !e.given.Coarse
 }
 
@@ -181,6 +187,10 @@ func (e *Execution) try(s Step) bool {
 	case StepTick:
 		if elapsed = idleTick; e.Loop.Len() > 0 {
 			elapsed = e.Loop.NextAt().Sub(e.Loop.Now())
+		}
+		e.taken[len(e.taken)-1].waited = elapsed
+		if elapsed > maxHandoff {
+			e.fail(e.checkWakeup(0))
 		}
 	default:
 		e.txns[s.Txn-1].take(s)
@@ -321,6 +331,9 @@ func (e *Execution) Transcript() (steps []Step, calls [][]string) {
 	}
 	return steps, calls
 }
+
+// Waited returns the time that has passed in a step of the Transcript, which is 0 unless it is a StepTick.
+func (e *Execution) Waited(step int) time.Duration { return e.taken[step].waited.Round(minTimeout) }
 
 // A Decision is an answer of a controller, or an abort that it has asked for.
 type Decision struct {

@@ -99,7 +99,7 @@ func (s *Shard) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 		panic(fmt.Sprintf("controltest: Resolve called twice for %v", tx.ID))
 	}
 	b.resolved = true
-	s.logCall(tx.ID, loggedCall{kind: callResolve, answer: v})
+	s.answered(b, s.logCall(tx.ID, loggedCall{kind: callResolve, answer: v}))
 	s.queueAnswer(b, v)
 }
 
@@ -117,7 +117,7 @@ func (s *Shard) Kill(tx *txnproto.Txn, r txnproto.AbortReason) bool {
 		s.logCall(tx.ID, loggedCall{kind: callKillRefused, answer: txnproto.Abort(r)})
 		return false
 	}
-	s.logCall(tx.ID, loggedCall{kind: callKill, answer: txnproto.Abort(r)})
+	s.answered(b, s.logCall(tx.ID, loggedCall{kind: callKill, answer: txnproto.Abort(r)}))
 	s.todo = append(s.todo, func() {
 		switch {
 		case b.stage == ended:

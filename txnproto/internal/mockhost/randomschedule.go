@@ -130,7 +130,7 @@ func (d *drawing) disjoint() Schedule {
 		}
 		first++
 	}
-	for k := first; k < maxKeys; k++ {
+	for k := first; k < drawnKeys; k++ {
 		if isAbsent(k) || k >= minKeys && d.oneIn(2) {
 			continue
 		}

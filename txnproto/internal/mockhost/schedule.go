@@ -17,22 +17,28 @@ type Schedule struct {
 	Pipelined bool
 	// Coarse lets any two operations on a shard conflict, as they may under locks on pages.
 	Coarse bool
+	// Delays lets a request wait for a timer although nothing blocks it, as under a protocol that postpones or polls.
+	Delays bool
 	// Steps also has the programs: that of a transaction consists of its steps of the kind StepOp.
 	Steps []Step
 }
 
-// A Schedule has at least minKeys keys, and at most maxKeys.
-const minKeys, maxKeys = 6, 64
+// A Schedule has at least minKeys keys, and at most maxKeys. Those that are drawn have at most drawnKeys.
+const minKeys, drawnKeys, maxKeys = 6, 64, 256
 
 // isAbsent reports whether a key has no row at first.
 func isAbsent(k txnproto.Key) bool { return k == 3 || k == 4 }
 
 // keys returns the number of keys.
 func (s Schedule) keys() txnproto.Key {
-	if slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Op.Key >= minKeys || step.Op.End > minKeys }) {
-		return maxKeys
+	var needed txnproto.Key
+	for _, step := range s.Steps {
+		needed = max(needed, step.Op.Key+1, step.Op.End)
 	}
-	return minKeys
+	if needed <= minKeys {
+		return minKeys
+	}
+	return max(needed, drawnKeys)
 }
 
 // isUndo reports whether an operation of a Schedule rolls back to a savepoint. It undoes the last Op.Value operations.

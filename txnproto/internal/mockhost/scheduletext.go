@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 
@@ -19,11 +20,11 @@ var stepNames = [NumStepKinds]string{
 	StepPrepare: "prepare", StepInstall: "install", StepFinish: "finish", StepLeader: "leader", StepDeliver: "deliver", StepTick: "tick",
 }
 
-var modeNames = [...]string{"buffered", "pipelined", "read-only", "skewed", "coarse"}
+var modeNames = [...]string{"buffered", "pipelined", "read-only", "skewed", "coarse", "delays"}
 
 // modes returns the fields that modeNames stand for.
 func (s *Schedule) modes() [len(modeNames)]*bool {
-	return [...]*bool{&s.Buffered, &s.Pipelined, &s.ReadOnly, &s.Skewed, &s.Coarse}
+	return [...]*bool{&s.Buffered, &s.Pipelined, &s.ReadOnly, &s.Skewed, &s.Coarse, &s.Delays}
 }
 
 // String returns the schedule as ParseSchedule reads it:
@@ -64,8 +65,8 @@ func (s Step) String() string {
 	}
 }
 
-// Meaning says in a sentence what happens in the step, apart from the calls of the controllers.
-func (s Step) Meaning() string {
+// Meaning says in a sentence what happens in the step, apart from the calls of the controllers. waited is the time that passes in it.
+func (s Step) Meaning(waited time.Duration) string {
 	format := [NumStepKinds]string{
 		StepOp:      "%[1]v executes an operation.",
 		StepBegin:   "%[1]v begins, and draws its timestamp.",
@@ -82,7 +83,7 @@ func (s Step) Meaning() string {
 		StepDeliver: "The next message from %[2]v reaches %[3]v.",
 	}[s.Kind]
 	if s.Kind == StepTick {
-		return "Time passes until the next timer."
+		return "The clock advances by " + units.Duration(waited) + "."
 	}
 	return fmt.Sprintf(format, txnproto.TxnID(s.Txn), s.Shard, s.To, txnproto.TxnID(s.Earlier))
 }

@@ -29,9 +29,11 @@ type branch struct {
 	op       txnproto.Op
 	asked    txnproto.Op // op as the program issued it
 	wait     bool
-	wrote    bool // as its client sees it: also if a rollback to a savepoint has undone the write
-	locked   bool // see commitpath.Locks
-	left     bool // it skips the prepare, so its fate no longer affects the attempt
+	askedAt  event.Time // of its latest request
+	granted  []claim    // all its operations so far, even those that have failed or were undone
+	wrote    bool       // as its client sees it: also if a rollback to a savepoint has undone the write
+	locked   bool       // see commitpath.Locks
+	left     bool       // it skips the prepare, so its fate no longer affects the attempt
 	undo     []undoPut
 	visible  bool // its writes are installed
 	found    bool // its last read found a row
@@ -136,6 +138,7 @@ func (s *Shard) Prepare(a *Attempt, reply func(txnproto.Answer)) {
 // ask has the controller decide on what b wants.
 func (s *Shard) ask(b *branch, logged loggedCall, call func() txnproto.Answer) {
 	b.resolved, b.blockers = false, b.blockers[:0]
+	b.askedAt = s.Now()
 	i := s.logCall(b.tx.ID, logged)
 	s.enter(func() {
 		v := call()
@@ -146,6 +149,7 @@ func (s *Shard) ask(b *branch, logged loggedCall, call func() txnproto.Answer) {
 		if b.resolved {
 			panic(fmt.Sprintf("controltest: Resolve called for %v, but the controller did not return Waiting", b.tx.ID))
 		}
+		s.answered(b, i)
 		s.queueAnswer(b, v)
 	})
 }
@@ -207,6 +211,9 @@ func (s *Shard) answer(b *branch, v txnproto.Answer) {
 	}
 	b.wait = false
 	reply := b.reply
+	if b.stage == running { // A refused operation can have got some of its locks.
+		b.granted = append(b.granted, b.claim())
+	}
 	if v.IsGranted() && b.stage == running && !s.execute(b) {
 		v = txnproto.Refuse(txnproto.Constraint)
 	}

@@ -60,7 +60,7 @@ func (k *shrinker) removeFreedoms() {
 	for i := range modeNames {
 		k.try(func(s *Schedule) {
 			*s.modes()[i] = false
-			s.Coarse = k.best.Coarse // It is no freedom of the engine, but one of the protocol.
+			s.Coarse, s.Delays = k.best.Coarse, k.best.Delays // They are no freedoms of the engine, but of the protocol.
 		})
 	}
 	for shards := 1; shards < k.best.Shards; shards++ {

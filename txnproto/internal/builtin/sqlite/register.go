@@ -48,6 +48,7 @@ func init() {
 		Reads:         txnproto.ReadsLocked,
 		TellReadOnly:  true,
 		LocksDatabase: true,
+		Polls:         true,
 		Coarse:        func(txnproto.Params) int { return 1 },
 		New:           newController,
 	})
