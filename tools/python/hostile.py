@@ -6,14 +6,15 @@ import json
 import subprocess
 from pathlib import Path
 
-# A run that takes this many seconds has hung. Each takes about one.
-LIMIT = 120
+# A run that takes this many seconds has hung. The long ones take about five.
+LIMIT = 600
 
 SHORT = "--replication quorum --distribution uniform --warmup 0s --extend none "
 QUORUM = SHORT + "--requests 800 "
 MIXED = "--ops 3 --read 0.5 --update 0.3 --rmw 0.2 --clients 8 "
 SLOW = "--workload-param op-think=exp:3ms "
 # Locks are taken in the order of their keys and never upgraded, so no deadlock is possible.
+# A timeout then shows a lost wakeup, unless it is shorter than a queue takes.
 ORDERED = QUORUM + "--keys 12 --ops 3 --clients 12 --workload-param order=by-key"
 STEADY = [
     QUORUM + MIXED + "--keys 6",
@@ -29,6 +30,13 @@ STEADY = [
     "--attempt-timeout 8ms --loss 0.02 --loss-recovery timeout",
     ORDERED,
 ]
+# Thresholds, leaks and clean-ups need many requests and keys. These runs share neither their
+# workloads nor their seeds with those of simulate test, and each controller sees more requests.
+LONG = "--replication quorum --distribution zipfian --warmup 0s --extend none --shards 1 "
+LONG += "--seed 7 --requests 15000 "
+LONG_ROWS = LONG + "--ops 4 --clients 24"
+LONG_SCANS = LONG + SLOW + "--keys 1000 --theta 0.5 --ops 3 --clients 32 "
+LONG_SCANS += "--read 0.2 --scan 0.3 --update 0.5 --workload-param scan-length-max=4"
 KILLS = ",".join(f"kill:leader{i % 3}@{60 + 110 * i}ms+40ms" for i in range(18))
 LEADER_CHANGES = (
     "--distribution uniform --keys 8 --ops 2 --read 0.5 --update 0.1 --rmw 0.4 --clients 8 "
@@ -46,6 +54,7 @@ def harm(simulate: str, protocol: Path) -> str:
     runs = STEADY + faulty
     if "writes=" in source:
         runs += [run + " --write-path buffered" for run in STEADY[:3] + faulty]
+    runs += [LONG_ROWS, LONG_SCANS] if "def scan" in source else [LONG_ROWS]
     commands = [f"run --format json {run}" for run in runs]
     for command in [*commands, f"fuzz --seed 2 --runs {FUZZ_CASES}"]:
         args = [simulate, *command.split(), "--jobs", "1", "--protocol", str(protocol)]
@@ -57,6 +66,8 @@ def harm(simulate: str, protocol: Path) -> str:
             raise RuntimeError(f"{protocol}: {done.stderr.decode()}")
         if done.returncode:
             return command
-        if command.endswith(ORDERED) and json.loads(done.stdout)["runs"][0]["deadlocks"]:
-            return command
+        if command.endswith(ORDERED):
+            run = json.loads(done.stdout)["runs"][0]
+            if run["deadlocks"] or (run.get("aborts") or {}).get("lock-timeout"):
+                return command
     return ""

@@ -82,7 +82,9 @@ def sites(node: ast.AST, place: str) -> Iterator[tuple[str, ast.AST, str, int | 
             if not isinstance(child, ast.AST) or field in ("annotation", "returns", "targets"):
                 continue
             inner = child.name if isinstance(child, (ast.FunctionDef, ast.ClassDef)) else place
-            if inner != "__init__":
+            if not inner and isinstance(child, ast.Assign):  # a threshold, a period or a delay
+                yield ast.unparse(child.targets[0]), child, "value", None
+            elif inner != "__init__":
                 if inner:
                     yield inner, node, field, index
                 yield from sites(child, inner)
@@ -133,9 +135,18 @@ def expression_changes(node: ast.AST) -> Iterator[ast.AST]:
         yield node.operand
     elif isinstance(node, ast.BinOp) and type(node.op) in OPERATORS:
         yield changed(node, op=OPERATORS[type(node.op)]())
-    elif isinstance(node, ast.Constant) and isinstance(node.value, int):
-        yield ast.Constant(not node.value if isinstance(node.value, bool) else node.value + 1)
+    elif isinstance(node, ast.Constant) and isinstance(node.value, (int, float)):
+        yield from map(ast.Constant, other_numbers(node.value))
     elif isinstance(node, ast.Name) and node.id in FUNCTIONS:
         yield ast.Name(FUNCTIONS[node.id])
     elif isinstance(node, ast.Attribute):
         yield from (changed(node, attr=name) for name in FIELDS.get(node.attr, []))
+
+
+def other_numbers(value: float) -> list[float]:
+    """A threshold or a delay changes by a factor, since one more would rarely matter."""
+    if isinstance(value, bool):
+        return [not value]
+    if isinstance(value, float):
+        return [0.0, value * 20]
+    return [value + 1] if value < 8 else [value // 8, value * 4]
