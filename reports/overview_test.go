@@ -65,7 +65,7 @@ func TestOverviewOfClasses(t *testing.T) {
 		all = append(all, run("oldest", seed, 40+seed, 9e8), run("youngest", seed, 4+seed, 2e8), run("spare-hit", seed, 3+seed, 4e8))
 	}
 	o := overview.New(all)
-	const want = "Under two-phase locking, the values tie in throughput; `victim youngest` and `victim spare-hit` share the lead in starved share of the worst class, " +
+	const want = "Under two-phase locking, the values tie in throughput; `victim youngest` and `victim spare-hit` share the lead in starved share, " +
 		"but there is too little data to separate them."
 	if got := strings.ReplaceAll(o.Answer[0], layout.NoBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)

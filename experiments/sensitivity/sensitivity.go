@@ -127,15 +127,7 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 			return by, err
 		}
 	}
-	if by == rank.ByStarved && slices.ContainsFunc(runs, ranksWorstClass) {
-		return rank.ByWorstClass, nil
-	}
 	return by, nil
-}
-
-func ranksWorstClass(r spec.Run) bool {
-	w, err := r.NewWorkload()
-	return err == nil && rank.NeedsWorstClass(len(w.Classes()), r.Get("starvation-rule"))
 }
 
 // questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.

@@ -14,7 +14,7 @@ import (
 type Definition struct {
 	metric.Metric
 	source
-	interval func(*Confidence) Interval // selects the run's own confidence interval; nil if there is none
+	interval func(*Result) Interval     // selects the run's own confidence interval; nil if there is none
 	sampled  func(*Class) bool          // whether the class has data for the metric; nil if always defined
 	censored func(*Result, *Class) bool // whether the run is too short for the metric; nil if it never is
 	jsonOnly bool
@@ -42,7 +42,7 @@ func (d Definition) titled(title string) Definition { d.Label = title; return d 
 
 func (d Definition) aliased(alias string) Definition { d.Alias = alias; return d }
 
-func (d Definition) within(interval func(*Confidence) Interval) Definition {
+func (d Definition) within(interval func(*Result) Interval) Definition {
 	d.interval = interval
 	return d
 }
@@ -146,7 +146,7 @@ func (d *Definition) HalfWidth(r *Result) float64 {
 	if d.interval == nil || r.Confidence.Batches == 0 {
 		return stats.NoInterval
 	}
-	return d.interval(&r.Confidence).Half
+	return d.interval(r).Half
 }
 
 // half is like HalfWidth for the class k. Only all requests, and the throughput of a phase, have a confidence interval.

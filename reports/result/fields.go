@@ -22,7 +22,7 @@ func Fields() (all []Field) {
 	return all
 }
 
-// fieldHelp defines the fields of Result that are not numbers. The table of metrics defines the others.
+// fieldHelp defines the fields of Result that are not the metric of their name. The table of metrics defines the others.
 var fieldHelp = map[string]string{
 	"spec":                 "settings of the run, in spec file format",
 	"command":              "command line that reproduces the run",
@@ -52,6 +52,7 @@ var fieldHelp = map[string]string{
 	"breakdown":            "total latency of committed requests by component; lost_attempts is aborted attempts, including their lock waits",
 	"attempts":             "attempts per committed request",
 	"late":                 "share of requests that reached the retry limit or exceeded the starvation threshold; since version 0.9, before which it equals starved",
+	"starved":              "the metric starved_overall; the metric starved is the largest share of any entry of classes",
 	"misses":               "with deadlines: the requests that reached theirs, by outcome",
 	"starved_requests":     "the slowest starved requests, at most five",
 	"fairness":             "Jain's fairness index of commits per client and per class, from 1/n (one has all commits) to 1 (equal)",
@@ -72,7 +73,7 @@ var fieldHelp = map[string]string{
 	"counter_definitions":  "name, help, unit and direction of each declared counter in protocol_counters",
 	"reason_definitions":   "help text of each abort reason in aborts that a protocol registered",
 	"resources":            "CPU and disk utilization, messages and bytes by kind, log entries, log batches, fsyncs and leader elections",
-	"confidence":           "95% confidence intervals (batch means) of throughput, mean and p99 latency, abort rate, and starved and late shares; half_width is null if the run is not in steady state or its batches are too correlated",
+	"confidence":           "95% confidence intervals (batch means) of throughput, mean and p99 latency, abort rate, and overall starved and late shares; half_width is null if the run is not in steady state or its batches are too correlated",
 	"unsteady":             "why the run is not in steady state, if so; in CSV, 1 or 0",
 	"unstable":             "true if the metric unstable is 1",
 	"over_time":            "commits, aborted attempts and, in an open loop, arrivals and the backlog, in up to 64 equal intervals of the window; a final partial interval is omitted",

@@ -29,15 +29,8 @@ func (r *Result) throughputOf(k *Class) float64 {
 	return float64(k.Committed) / (float64(r.WindowNS) / 1e9)
 }
 
-func (r *Result) starvedOf(k *Class) float64 {
-	if k.Name == metric.All {
-		return r.Starved
-	}
-	return stats.Ratio(k.Starved, k.Requests())
-}
-
 // Measure returns a metric of a transaction class, of "all", of a client zone such as "zone:tokyo", of a phase such as "phase:sale", or of a
-// locality such as "multi-home". name is a CSV metric or a top-level number of the JSON result; the name of a
+// locality such as "multi-home". name is the metric's name in CSV; the name of a
 // total may be followed by /commit to divide it by the number of commits. Any percentile has a name like
 // latency_p99.99_ns.
 //
@@ -119,10 +112,11 @@ type Value struct {
 }
 
 // CSVMetrics returns the metrics of the CSV output for results. It omits the abort reasons and counters
-// that occur in none of them, and goodput unless one has deadlines.
+// that occur in none of them, goodput unless one has deadlines, and the overall starved share unless one has several classes.
 func CSVMetrics(results []*Result) []Definition {
+	hasClasses := slices.ContainsFunc(results, (*Result).HasClasses)
 	return slices.DeleteFunc(definitions(ReasonsIn(results), countersIn(results)), func(d Definition) bool {
-		return d.jsonOnly || d.OfDeadlines() && !HasDeadlines(results...)
+		return d.jsonOnly || d.OfDeadlines() && !HasDeadlines(results...) || d.Name == metric.StarvedOverall && !hasClasses
 	})
 }
 

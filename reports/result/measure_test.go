@@ -71,3 +71,14 @@ func TestMetricsAreTheJSON(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+func TestRareClassCannotHideItsStarvation(t *testing.T) {
+	r := &Result{Committed: 1000, StarvedCount: 11, Starved: 0.011, Classes: []Class{{Name: "short", Committed: 990, Starved: 9}, {Name: "long", Committed: 10, Starved: 2}}}
+	for name, want := range map[string]float64{ // order: independent cases
+		"starved": 0.2, "starved_worst": 0.2, "long.starved": 0.2, "short.starved": 9.0 / 990, "starved_overall": 0.011,
+	} {
+		if got, defined := KnownMetrics().MustParse(name).Of(r); got != want || !defined {
+			t.Errorf("%s is %v, want %v", name, got, want)
+		}
+	}
+}

@@ -35,29 +35,30 @@ const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher
 // The metrics that summaries, charts and simulate compare refer to directly.
 var (
 	ThroughputMetric = define("throughput", metric.Rate, higher, "committed requests per virtual second (txn/s)",
-		ofClassIn((*Result).throughputOf)).within(func(c *Confidence) Interval { return c.Throughput })
+		ofClassIn((*Result).throughputOf)).within(func(r *Result) Interval { return r.Confidence.Throughput })
 	GoodputMetric = define(metric.Goodput, metric.Rate, higher, "requests that committed within their --deadline, per virtual second; without a deadline, the throughput",
-		ofClassIn((*Result).goodputOf)).within(func(c *Confidence) Interval { return *cmp.Or(c.Goodput, &c.Throughput) })
+		ofClassIn((*Result).goodputOf)).within(func(r *Result) Interval { return *cmp.Or(r.Confidence.Goodput, &r.Confidence.Throughput) })
 	MissedMetric = define(metric.Missed, metric.Share, lower, "share of requests that did not complete within their --deadline: given up, rejected, finished late, or overdue at the end",
 		ofClassIn((*Result).missedOf).onlyIf(func(r *Result, _ *Class) bool { return HasDeadlines(r) })).titled("missed share").ofRequests().sampledIf(hasOutcomes).
-		within(func(c *Confidence) Interval { return orUnknown(c.Missed) })
+		within(func(r *Result) Interval { return orUnknown(r.Confidence.Missed) })
 	FailedMetric = define(metric.Failed, metric.Share, lower, "share of the ended requests whose work was not done: given up, rejected, or ended by an error, but not by an intended rollback",
 		ofClassIn((*Result).failedOf).onlyIf(countsErrors)).titled("failed share").ofRequests().sampledIf(hasOutcomes)
 	AbortRateMetric = define("abort_ratio", metric.Share, lower, "abort rate: aborted attempts / (aborted + committed attempts), 0 to 1",
 		ofClass(func(k *Class) float64 { return k.AbortRatio })).titled("abort rate").aliased("abort_rate").
-		within(func(c *Confidence) Interval { return c.AbortRatio }).sampledIf(func(k *Class) bool { return k.Committed+k.Aborted > 0 })
+		within(func(r *Result) Interval { return r.Confidence.AbortRatio }).sampledIf(func(k *Class) bool { return k.Committed+k.Aborted > 0 })
 	MeanLatencyMetric = defineLatency("mean", func(k *Class) int64 { return k.Latency.MeanNS }).aliased("latency").
-				within(func(c *Confidence) Interval { return c.LatencyNS })
-	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
-	StarvedMetric = define(metric.Starved, metric.Share, lower, "share of requests that reached the retry limit, or were late and passed over by later requests; see --starvation-rule",
-		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().unless(starvedCensored).
-		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
-	StarvedWorstMetric = define(metric.StarvedWorst, metric.Share, lower, "the largest starved share of any transaction class",
-		ofRun((*Result).worstStarved)).titled("starved share of the worst class").ofRequests().unless(starvedCensored).notInCSV()
+				within(func(r *Result) Interval { return r.Confidence.LatencyNS })
+	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(r *Result) Interval { return orUnknown(r.Confidence.P99NS) })
+	StarvedMetric = define(metric.Starved, metric.Share, lower, "share of requests that reached the retry limit, or were late and passed over by later requests, "+
+		"in the transaction class where it is largest; see --starvation-rule",
+		ofClassIn((*Result).starvedOf)).titled("starved share").aliased("starved_worst").ofRequests().unless(starvedCensored).within((*Result).starvedInterval)
+	StarvedOverallMetric = define(metric.StarvedOverall, metric.Share, lower, "starved requests as a share of the requests of all classes, in which a rare class hardly shows",
+		ofRun(func(r *Result) float64 { return r.Starved })).titled("overall starved share").ofRequests().unless(starvedCensored).
+		within(func(r *Result) Interval { return orUnknown(r.Confidence.Starved) })
 	LateMetric = define(metric.Late, metric.Share, lower, "share of requests that reached the retry limit, or whose response time (age, if unfinished) "+
 		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
 		ofStarvation(func(k *Class) float64 { return stats.Ratio(lateCount(k), k.Requests()) })).titled("late share").ofRequests().unless(lateCensored).
-		within(func(c *Confidence) Interval { return orUnknown(c.Late) })
+		within(func(r *Result) Interval { return orUnknown(r.Confidence.Late) })
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
 
@@ -121,7 +122,7 @@ var runMetrics = []Definition{
 	define("attempts_per_s", metric.Rate, neither, "finished attempts per virtual second", ofRun(func(r *Result) float64 { return r.AttemptsPerS })).titled("attempt rate"),
 	define("aborts_per_commit", metric.Number, lower, "aborted attempts / committed requests; may exceed 1", ofRun(func(r *Result) float64 { return r.AbortsPerCommit })).sampledIf(hasCommits),
 	define("wasted_work", metric.Share, lower, "CPU and disk time of aborted attempts, as a share of that of all attempts", ofNodes(func(r *Result) float64 { return r.WastedWork })),
-	StarvedWorstMetric,
+	StarvedOverallMetric,
 	define("longest_wait_ns", metric.Time, lower, "longest time a client waited without a commit", ofRun(func(r *Result) int64 { return r.LongestWaitNS })),
 	define("oldest_unfinished_ns", metric.Time, lower, "age of the oldest unfinished request", ofRun(func(r *Result) int64 { return r.OldestNS })).notInCSV(),
 	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client, in a closed loop: 1 if all n clients commit equally often, and 1/n if only one commits", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),

@@ -138,7 +138,7 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	}
 	affects := func(late *Class) bool {
 		noticeable := float64(late.Starvation.OverThreshold) > outcome.MaxFailed*float64(r.Requests())
-		return late == k || m.Name == metric.StarvedWorst || m.Class == metric.All && noticeable
+		return late == k || m.OfWorstClass() || m.Class == metric.All && noticeable
 	}
 	switch {
 	case r.Verdict.NoProgress():

@@ -130,7 +130,7 @@ type Result struct {
 	Breakdown      Breakdown `json:"breakdown"`
 
 	Attempts      Attempts  `json:"attempts"`
-	Starved       float64   `json:"starved"` // share of all requests
+	Starved       float64   `json:"starved"` // share of all requests; see StarvedMetric for the share that is shown and judged
 	StarvedCount  uint64    `json:"starved_count"`
 	Late          *float64  `json:"late,omitempty"`   // share of all requests; nil before version 0.3
 	StarvedBy     []Starved `json:"starved_requests"` // the slowest starved requests

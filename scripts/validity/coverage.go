@@ -54,7 +54,7 @@ func (e coveredMetric) values(runs []*reports.Result) []float64 {
 // interval returns what a command with these runs reports: the interval of a single run, or that over the seeds.
 func (e coveredMetric) interval(group []*reports.Result) (interval result.Interval, known bool) {
 	if len(group) > 1 {
-		d := [metrics]result.Definition{result.ThroughputMetric, result.MeanLatencyMetric, result.P99Metric, result.StarvedMetric}[e]
+		d := [metrics]result.Definition{result.ThroughputMetric, result.MeanLatencyMetric, result.P99Metric, result.StarvedOverallMetric}[e]
 		interval = runset.MetricOver(&d.Metric, d.Class, group, e.values(group))
 		return interval, interval.Known()
 	}

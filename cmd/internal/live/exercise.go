@@ -16,7 +16,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
-	"interleave/reports/analysis/steady"
+	"interleave/reports/render/summary"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/history"
@@ -49,17 +49,19 @@ func (t Task) requiredLevel() (history.Level, error) {
 // An Exercise is a task, and whether its runs do it.
 type Exercise struct {
 	// Code is a hash of the Task. Anyone can edit a link, but an edit of what it asks for changes the code.
-	Code    string  `json:"code"`
-	Goal    string  `json:"goal"`
-	Fixed   []Fixed `json:"fixed"`
-	Reached []bool  `json:"reached"` // the goal, by each run
-	Solved  bool    `json:"solved"`  // a run with allowed isolation reaches the goal, and no fixed setting was changed
+	Code   string               `json:"code"`
+	Goal   string               `json:"goal"`
+	Fixed  []Fixed              `json:"fixed"`
+	Runs   []summary.RunVerdict `json:"runs"`   // whether each run reaches the goal, as --require would say
+	Solved bool                 `json:"solved"` // a run with allowed isolation reaches the goal, and no fixed setting was changed
+	// Undecided is set if the exercise is not solved, but only because the verdict on a run is inconclusive.
+	Undecided bool `json:"undecided,omitempty"`
 
 	Requires  string         `json:"requires,omitempty"` // such as "serializability"; "" if any isolation is allowed
 	Isolation []RunIsolation `json:"isolation"`          // of each run
 	// Weakened is set if the exercise is solved, but only by runs that are weaker than serializable.
 	Weakened bool `json:"weakened,omitempty"`
-	// Verdict is "not solved" or "solved". If Weakened is set, a clause that says so follows.
+	// Verdict is "not solved" or "solved". If Undecided or Weakened is set, a clause that says so follows.
 	Verdict string `json:"verdict"`
 }
 
@@ -205,15 +207,16 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	// A link omits empty fields, so a task without a text or a level has the code that earlier releases gave it.
 	task := Link{Task: l.Task, Version: costVersion(s.Get("version"))}
 	asked := sha256.Sum256([]byte(task.String()))
-	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}}
+	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}, Runs: summary.JudgeRuns(goal, results)}
 	if required != history.NoLevel {
 		e.Requires = webtext.Guarantee(required)
 	}
 	reachedSerializably := false
-	for _, r := range results {
-		reached := gate.Meets(goal, r) && !steady.Of(r).BacklogGrows()
+	for i, r := range results {
+		reached := e.Runs[i].Verdict == gate.Met
 		isolation := judgeIsolation(r.Isolation, required)
-		e.Reached, e.Isolation = append(e.Reached, reached), append(e.Isolation, isolation)
+		e.Isolation = append(e.Isolation, isolation)
+		e.Undecided = e.Undecided || e.Runs[i].Verdict == gate.Inconclusive && isolation.Allowed
 		e.Solved = e.Solved || reached && isolation.Allowed
 		reachedSerializably = reachedSerializably || reached && isolation.Weakness == ""
 	}
@@ -228,9 +231,13 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 		now := valueIn(s, f.Name)
 		e.Fixed = append(e.Fixed, Fixed{f.Name, shownAs(f.Name, f.Value), shownAs(f.Name, now), now != f.Value})
 		e.Solved = e.Solved && now == f.Value
+		e.Undecided = e.Undecided && now == f.Value
 	}
+	e.Undecided = e.Undecided && !e.Solved
 	e.Weakened = e.Solved && !reachedSerializably
 	switch {
+	case e.Undecided:
+		e.Verdict = "not solved, since the result is inconclusive"
 	case !e.Solved:
 		e.Verdict = "not solved"
 	case !e.Weakened:

@@ -8,6 +8,7 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/reports"
+	"interleave/reports/analysis/gate"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -83,7 +84,7 @@ func TestLinkKeepsValues(t *testing.T) {
 // At this skew 2pl aborts four attempts in ten, and occ two in three.
 func TestExercise(t *testing.T) {
 	c := run(t, small+"&goal=throughput>=1,abort_ratio<0.5&fixed=theta,clients")
-	if reached := c.exercise.Reached; !reached[0] || reached[1] {
+	if reached := c.exercise.Runs; reached[0].Verdict != gate.Met || reached[1].Verdict != gate.Missed {
 		t.Errorf("the goal is reached by %v, want only 2pl to abort less than half of its attempts", reached)
 	}
 	if !c.exercise.Solved {

@@ -2,6 +2,7 @@ package webexperiment
 
 import (
 	"math"
+	"slices"
 
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -69,7 +70,7 @@ func (m measure) unitOver(runs []*reports.Result) string {
 	if m.Kind != plot.Starvation.Kind || len(runs) == 0 {
 		return m.unit
 	}
-	if m.By.For(runs) == rank.ByWorstClass {
+	if m.By == rank.ByStarved && slices.ContainsFunc(runs, (*reports.Result).HasClasses) {
 		return "share in the worst class"
 	}
 	if runs[0].StarvationRule() == result.RuleOvertaken {

@@ -8,6 +8,7 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -84,15 +85,15 @@ type Grade struct {
 	Code    string      `json:"code"` // see live.Exercise
 	Solved  bool        `json:"solved"`
 	Verdict string      `json:"verdict"`
-	Reached []bool      `json:"reached"` // for each run, whether it meets the goal
-	Tone    Tone        `json:"tone"`    // of the Verdict
-	Cards   []CardGrade `json:"cards"`   // for each run
+	Tone    Tone        `json:"tone"`  // of the Verdict
+	Cards   []CardGrade `json:"cards"` // for each run
 }
 
 // A CardGrade is the line of a card that says whether its run solves the exercise.
 type CardGrade struct {
-	Text string `json:"text"`
-	Tone Tone   `json:"tone"`
+	Text   string `json:"text"`
+	Tone   Tone   `json:"tone"`
+	Values string `json:"values"` // those that were judged, with any reason why they do not count
 }
 
 // A Tone selects the colour and the sign of a verdict.
@@ -109,14 +110,19 @@ func gradeOf(o *opened, results []*result.Result) *Grade {
 	if e == nil {
 		return nil
 	}
-	g := &Grade{Code: e.Code, Solved: e.Solved, Reached: e.Reached, Tone: toneBad}
+	g := &Grade{Code: e.Code, Solved: e.Solved, Tone: toneBad}
 	var changes, weaknesses []string
 	for i, isolation := range e.Isolation {
-		card := CardGrade{"Goal met", toneGood}
-		if !e.Reached[i] {
-			card = CardGrade{"Goal not met", toneBad}
-		} else if isolation.Weakness != "" {
-			card = CardGrade{"Meets the goal, but " + isolation.Weakness, toneBad}
+		card := CardGrade{Text: "Goal met", Tone: toneBad, Values: webtext.Browser.Render(e.Runs[i].Values)}
+		switch verdict := e.Runs[i].Verdict; {
+		case verdict == gate.Missed:
+			card.Text = "Goal not met"
+		case verdict == gate.Inconclusive:
+			card.Text = "Inconclusive"
+		case isolation.Weakness == "":
+			card.Tone = toneGood
+		default:
+			card.Text = "Meets the goal, but " + isolation.Weakness
 			if isolation.Allowed {
 				card.Tone = toneQualified
 			}
@@ -139,6 +145,8 @@ func gradeOf(o *opened, results []*result.Result) *Grade {
 		g.Tone, g.Verdict = toneGood, "Solved: a run meets the goal, and no fixed setting was changed."
 	case changes != nil:
 		g.Verdict = "Not solved: " + strings.Join(changes, " ")
+	case e.Undecided:
+		g.Verdict = "Not solved yet: a run has the values of the goal, but is inconclusive."
 	case weaknesses != nil:
 		g.Verdict = "Not solved: the exercise requires " + e.Requires + ". " + strings.Join(weaknesses, " ")
 	default:

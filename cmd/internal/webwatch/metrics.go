@@ -5,7 +5,6 @@ import (
 
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/metric"
-	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/render/plot"
@@ -86,7 +85,7 @@ func latencyReading(r *result.Result) Reading {
 	return Reading{Value: float64(r.Latency.P99NS), Text: text, Unit: unit, Detail: "median: " + units.Time(r.Latency.P50NS)}
 }
 
-// starvedReading returns the starved share by which r is ranked. The runs choose their own lengths, so only a share can be
+// starvedReading returns the starved share, and names the class that has it. The runs choose their own lengths, so only a share can be
 // compared.
 func starvedReading(r *result.Result) Reading {
 	runs := []*result.Result{r}
@@ -94,15 +93,15 @@ func starvedReading(r *result.Result) Reading {
 		return Reading{Text: "–", Detail: "The run is too short for transactions to starve."}
 	}
 	class, of := metric.All, ""
-	if worst := runset.WorstClass(runs); worst != "" && rank.ByStarved.For(runs) == rank.ByWorstClass {
+	if worst := runset.WorstClass(runs); worst != "" && r.HasClasses() {
 		class, of = worst, " of class "+worst
 	}
-	k, share := r.MeasuredClass(class), result.StarvedMetric.Value(r, class)
+	k, share := r.MeasuredClass(class), result.StarvedMetric.Value(r, metric.All)
 	detail := units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "transaction", "transactions") + of
 	if slowest := runset.SlowestVictim(class, r); slowest > 0 {
 		detail += "; the slowest took " + units.Time(slowest)
 	}
-	if why := runtext.Hidden(result.StarvedWorstMetric.Metric, r); why != "" {
+	if why := runtext.Hidden(result.StarvedMetric.Metric, r); why != "" {
 		detail += "; " + why
 	}
 	return Reading{Value: share, Text: units.Share(share), Detail: detail, Worst: worstRequest(r)}

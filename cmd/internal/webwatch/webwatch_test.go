@@ -167,7 +167,7 @@ func TestExercise(t *testing.T) {
 	if got, want := c.Plan.Exercise.Goal, "Goal: throughput of at least 1 txn/s and abort rate of at most 50%"; got != want {
 		t.Errorf("the goal is %q, want %q", got, want)
 	}
-	if g := c.Summary.Grade; !g.Solved || !slices.Equal(g.Reached, []bool{true, false}) {
+	if g := c.Summary.Grade; !g.Solved || g.Cards[0].Text != "Goal met" || g.Cards[1].Text != "Goal not met" {
 		t.Errorf("got %+v, want only 2pl to abort less than half of its attempts", g)
 	}
 	edited := mustCompare(t, strings.Replace(c.Summary.Link, "&theta=0.9", "&theta=0.5", 1)).Summary.Grade
@@ -210,7 +210,7 @@ func TestGradeNamesWeakIsolation(t *testing.T) {
 		{levelChoices()[0].Value, toneBad, "Not solved: the exercise requires serializability."},
 	} {
 		g := mustCompare(t, exercise+"&isolation="+c.level).Summary.Grade
-		if g.Verdict != c.verdict+why || g.Tone != c.tone || g.Cards[0] != (CardGrade{"Meets the goal, but guarantees no isolation", c.tone}) {
+		if g.Verdict != c.verdict+why || g.Tone != c.tone || g.Cards[0].Text != "Meets the goal, but guarantees no isolation" || g.Cards[0].Tone != c.tone {
 			t.Errorf("%+v: got %+v", c, g)
 		}
 	}

@@ -234,7 +234,7 @@ func requestOf(ctx context.Context, e *executor, run spec.Run, txn txnproto.TxnI
 }
 
 // worstRun returns the run whose starvation the summary names as the worst. If it names none, as with
-// faults, the starved share of all requests decides, and then the maximum latency.
+// faults, the overall starved share decides, and then the maximum latency.
 func worstRun(results []*reports.Result) *reports.Result {
 	if victim, in := rank.Arrange(rank.ByThroughput, results).WorstStarvation(); in != nil {
 		return victim.Run

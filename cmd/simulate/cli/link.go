@@ -11,7 +11,10 @@ import (
 	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/weblink"
 	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/reports"
+	"interleave/reports/analysis/gate"
+	"interleave/reports/render/prose"
 	"interleave/sim/spec"
 )
 
@@ -108,7 +111,9 @@ func (l *linkReporter) report(s *spec.Spec, results []*reports.Result) (printed 
 
 // reportExercise says whether an exercise is solved, and why.
 func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Result) {
-	if !e.Solved {
+	if e.Undecided {
+		l.env.withhold()
+	} else if !e.Solved {
 		l.env.fail()
 	}
 	l.env.notef("exercise %s: %s", e.Code, e.Verdict)
@@ -120,13 +125,13 @@ func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Resul
 		fmt.Fprintf(l.env.err, "  the exercise requires %s\n", e.Requires)
 	}
 	for i, r := range results {
-		reaches, but := "reaches", ""
-		if !e.Reached[i] {
-			reaches = "misses"
-		} else if weakness := e.Isolation[i].Weakness; weakness != "" {
+		reaches := map[gate.Verdict]string{gate.Met: "reaches", gate.Inconclusive: "is inconclusive on", gate.Missed: "misses"}[e.Runs[i].Verdict]
+		but := ""
+		if weakness := e.Isolation[i].Weakness; weakness != "" && e.Runs[i].Verdict == gate.Met {
 			but = ", but " + weakness
 		}
 		fmt.Fprintf(l.env.err, "  %s %s the goal %s%s\n", r.Settings().ProtocolLabel, reaches, input.Printable(e.Goal), but)
+		fmt.Fprintf(l.env.err, "    %s\n", prose.Wrap(input.Printable(e.Runs[i].Values.String()), max(l.env.terminal.width, layout.ScreenWidth)-4, "      "))
 	}
 	unchanged := true
 	for _, f := range e.Fixed {

@@ -18,9 +18,9 @@ func TestOverloadMeetsNoBoundOnStarvation(t *testing.T) {
 	}{
 		{"--clients 60", "Overloaded: 2pl", 0},
 		{"--clients 4 --require starved<1%", "met starved < 1%", 0},
-		{"--clients 60 --require starved<100%", "2pl: overloaded (", 1},
-		{"--clients 60 --require starved_count=0", "2pl: overloaded (", 1},
-		{"--clients 60 --require starved_worst<1%", "2pl: overloaded (", 1},
+		{"--clients 60 --require starved<100%", "2pl: 0%, but that is too low: overloaded (", 1},
+		{"--clients 60 --require starved_count=0", "2pl: 0, but that is too low: overloaded (", 1},
+		{"--clients 60 --require starved_worst<1%", "2pl: 0%, but that is too low: overloaded (", 1},
 		{"--clients 60 --require starved<100% --starvation-rule late", "INCONCLUSIVE starved < 100%", 3},
 		{"--clients 60 --require starved<=100% --starvation-rule late --extend both", "met starved <= 100%", 0},
 		{"--clients 4 --until starved>1%", "overloaded (", 0},

@@ -176,7 +176,7 @@ func AgainstIn(m metric.Metric, s, rival Side) List {
 	if m.OfDeadlines() {
 		all = append(all, s.longerDeadline(m, rival)...)
 	}
-	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) && !m.OfPhase() || m.Name == metric.StarvedWorst
+	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) && !m.OfPhase() || m.OfWorstClass()
 	if ofOneClass && s.Dedicated() && rival.Dedicated() {
 		return all.Without(OtherMix)
 	}

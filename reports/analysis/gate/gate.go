@@ -60,11 +60,6 @@ func SeedSuffices(c metric.Comparison, r *result.Result) bool {
 	return !hasElection || !c.Metric.Faults || c.Metric.Unit != metric.Time || c.Holds(2*value)
 }
 
-// Meets reports whether a run meets all bounds.
-func Meets(all metric.Conjunction, r *result.Result) bool {
-	return !slices.ContainsFunc(all, func(c metric.Comparison) bool { v, _ := Judge(c, r); return v != Met })
-}
-
 // Flatters returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
 // run have false positives, so they need half of the runs.
 func Flatters(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {

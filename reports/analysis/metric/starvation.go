@@ -19,19 +19,22 @@ const ConclusiveRounds = 400
 
 // The names of the metrics that count starved, late or failed requests.
 const (
-	Starved      = "starved"
-	StarvedWorst = "starved_worst"
-	StarvedCount = "starved_count"
-	ShutOut      = "shut_out"
-	Late         = "late"
-	Failed       = "failed"
+	Starved        = "starved"
+	StarvedOverall = "starved_overall"
+	StarvedCount   = "starved_count"
+	ShutOut        = "shut_out"
+	Late           = "late"
+	Failed         = "failed"
 )
 
 // CountsStarved reports whether m is the share or the number of starved requests.
 func (m Metric) CountsStarved() bool {
 	name := strings.TrimSuffix(m.Name, PerCommitSuffix)
-	return name == Starved || name == StarvedWorst || name == StarvedCount
+	return name == Starved || name == StarvedOverall || name == StarvedCount
 }
+
+// OfWorstClass reports whether the value of m is that of the transaction class in which it is largest.
+func (m Metric) OfWorstClass() bool { return m.Name == Starved && m.Class == All }
 
 // ThresholdsPerRun is the minimum length of a run with its warm-up, in multiples of the starvation threshold. In a shorter
 // run, most requests arrive too late to reach the threshold.

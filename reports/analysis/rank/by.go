@@ -3,7 +3,6 @@ package rank
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
@@ -24,9 +23,6 @@ var (
 	ByP99        = By{result.P99Metric.Metric}
 	ByStarved    = By{result.StarvedMetric.Metric}
 )
-
-// ByWorstClass ranks each variant by the transaction class that it starves most.
-var ByWorstClass = By{result.StarvedWorstMetric.Metric}
 
 // Parse returns the ranking by a metric such as p99 or long.starved. It also accepts the abort reasons
 // and counters that occur in results.
@@ -57,8 +53,6 @@ func (by By) OfClass(class string) By {
 //
 //   - Unless a metric was chosen, runs are ranked by goodput if any has a deadline.
 //   - Runs with different rules of starvation are ranked by their late share, which they have in common.
-//   - Runs with several classes are ranked by their worst class, because a rare class hardly affects the total. Under
-//     result.RuleLate, the total keeps its meaning.
 func (by By) For(runs []*result.Result) By {
 	m := by.Metric()
 	switch {
@@ -66,19 +60,9 @@ func (by By) For(runs []*result.Result) By {
 		return ByGoodput
 	case m.CountsStarved() && runset.MixedRules(runs):
 		return ByMetric(result.LateMetric.Metric).OfClass(m.Class)
-	case by == ByStarved && slices.ContainsFunc(runs, func(r *result.Result) bool {
-		return NeedsWorstClass(len(r.Classes), r.StarvationRule())
-	}):
-		return ByWorstClass
 	default:
 		return by
 	}
-}
-
-// NeedsWorstClass reports whether a run with that many classes and that rule of starvation turns ByStarved into
-// ByWorstClass. A search asks this before it has results for For.
-func NeedsWorstClass(classes int, rule string) bool {
-	return classes > 1 && rule == result.RuleOvertaken
 }
 
 // Default reports whether the ranking is by the throughput or the goodput of all requests.

@@ -172,7 +172,8 @@ func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) cave
 		return nil
 	}
 	x, y := own.requests(), other.requests()
-	rare := min(x, y) < fewestRequests || !own.ofGroup(metric.All).Differs(other.ofGroup(metric.All))
+	overall := ByMetric(result.StarvedOverallMetric.Metric)
+	rare := min(x, y) < fewestRequests || !NewVariant("", overall, v.Runs).Differs(NewVariant("", overall, o.Runs))
 	significant := p*x >= fewestVictims && y > 0 && stats.StudentAbove((p-q)/stats.DifferenceError(p, x, q, y), int(x+y)-2) < alpha
 	if !rare || !significant || o.beats(v, Alpha) || v.Unlike(o) || runset.MixedRules(slices.Concat(v.Runs, o.Runs)) {
 		return nil

@@ -25,12 +25,12 @@ func rankedByStarvation(rule2PL, ruleTO string) *Comparison {
 
 // In total, 2pl starves 3.6% of the requests and to only 1.4%. But these are 14% of its long ones.
 func TestStarvationRanksTheWorstClass(t *testing.T) {
-	c := rankedByStarvation(result.RuleOvertaken, result.RuleOvertaken)
-	s := c.Configurations[0].Standing()
-	want(t, "starved_worst 2pl 0.04 0.14", c.By.Metric(), s.Best(), float32(s.Leaders[0].Value.Mean), float32(s.Others[0].Value.Mean))
-
-	c = rankedByStarvation(result.RuleLate, result.RuleLate)
-	want(t, "starved to", c.By.Metric(), c.Configurations[0].Standing().Best())
+	for _, rule := range []string{result.RuleOvertaken, result.RuleLate} {
+		c := rankedByStarvation(rule, rule)
+		s := c.Configurations[0].Standing()
+		want(t, "starved 2pl 0.04 0.14", c.By.Metric(), s.Best(), float32(s.Leaders[0].Value.Mean), float32(s.Others[0].Value.Mean))
+		want(t, "to", c.Under(ByMetric(result.StarvedOverallMetric.Metric)).Configurations[0].Standing().Best())
+	}
 }
 
 func TestDifferentRulesAreRankedByTheLateShare(t *testing.T) {

@@ -127,7 +127,7 @@ func (c *Change) withinSamplingError(pairs []pair) bool {
 
 // hides reports whether c is a total whose gain may come at the expense of the group of another change.
 func (c *Change) hides(other *Change) bool {
-	possible := other.id.Name == c.id.Name && other.suspect() && !other.sparse
+	possible := nameInGroups(other.id) == nameInGroups(c.id) && other.suspect() && !other.sparse
 	return !c.inGroup() && other.inGroup() && (other.fails() || possible)
 }
 
@@ -136,7 +136,7 @@ func withoutEchoes(changes []*Change) []*Change {
 	const standsOut = 1.5
 	return slices.DeleteFunc(slices.Clone(changes), func(c *Change) bool {
 		return c.inGroup() && slices.ContainsFunc(changes, func(other *Change) bool {
-			repeatsTotal := !other.inGroup() && other.id.Name == c.id.Name && c.Size() < standsOut*other.Size()
+			repeatsTotal := !other.inGroup() && nameInGroups(other.id) == nameInGroups(c.id) && c.Size() < standsOut*other.Size()
 			repeatsTail := c.secondary && !other.secondary && other.id == c.id
 			return repeatsTotal || repeatsTail
 		})

@@ -78,13 +78,26 @@ var mainMetrics = func() []*Metric {
 // Throughput is the metric to which [Power] refers.
 var Throughput = mainMetrics[0]
 
-// starvedShare is the share of starved requests. It is tested only if some request starved, and only between
-// runs that use the same definition of starvation.
-var starvedShare = func() *Metric {
-	m := tested(&result.StarvedMetric)
-	m.of = func(r *result.Result) (float64, bool) { return r.Measure(metric.All, result.StarvedMetric.Name) }
+// starvedShare returns the share of starved requests in runs like r. It is tested only if some request starved, and only between
+// runs that use the same definition of starvation. Several classes each have their own test, so this one takes the overall
+// share, which has a confidence interval in a single run.
+func starvedShare(r *result.Result) *Metric {
+	d := &result.StarvedMetric
+	if r.HasClasses() {
+		d = &result.StarvedOverallMetric
+	}
+	m := tested(d)
+	m.of = func(r *result.Result) (float64, bool) { return d.Of(r) }
 	return m
-}()
+}
+
+// nameInGroups returns the name of the metric that the groups have in place of m.
+func nameInGroups(m metric.Metric) string {
+	if m.Name == metric.StarvedOverall {
+		return metric.Starved
+	}
+	return m.Name
+}
 
 // deadlineMetrics returns the metrics that are tested in runs with deadlines, for a group or for metric.All.
 func deadlineMetrics(group string) []*Metric {
@@ -144,7 +157,7 @@ func (c *Change) Censored() (old, new bool) {
 
 // changesOf returns the changes of all metrics of one configuration, throughput first.
 func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
-	metrics := append(slices.Clone(mainMetrics), starvedShare)
+	metrics := append(slices.Clone(mainMetrics), starvedShare(pairs[0].old))
 	for _, group := range runset.Groups(pairs[0].old) {
 		metrics = append(metrics, groupMetrics(group)...)
 		if needsMedian(group, pairs) {
@@ -161,7 +174,7 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 	})
 	for _, m := range metrics {
 		starves := func(p pair) bool { return m.requestsIn(p.old).Starved+m.requestsIn(p.new).Starved > 0 }
-		switch starvation := m.id.Name == starvedShare.id.Name; {
+		switch starvation := nameInGroups(m.id) == metric.Starved; {
 		case starvation && !slices.ContainsFunc(pairs, starves):
 		case starvation && redefined:
 			changes = append(changes, Change{Metric: m, Assessment: DefinitionsDiffer})

@@ -14,19 +14,33 @@ import (
 
 // ThresholdCheck is the outcome of testing runs against one threshold.
 type ThresholdCheck struct {
-	Checked  int    // the number of runs to which the threshold applies
-	Unsteady int    // the number of runs that meet it, but are not in steady state
-	Misses   []Miss // the farthest from the bound first
-	Doubts   []Miss // the runs for which it is inconclusive
+	Unsteady int         // the number of runs that meet it, but are not in steady state
+	Misses   []Judgement // the farthest from the bound first
+	Doubts   []Judgement // the runs for which it is inconclusive
+	Met      []Judgement // the closest to the bound first
 }
 
-// Miss is a run that does not meet a threshold.
-type Miss struct {
+// Checked returns the number of runs to which the threshold applies.
+func (c ThresholdCheck) Checked() int { return len(c.Misses) + len(c.Doubts) + len(c.Met) }
+
+// Of returns the judgement of one run. A run to which the threshold does not apply has no value, and so does not meet it.
+func (c ThresholdCheck) Of(r *result.Result) Judgement {
+	for _, j := range slices.Concat(c.Misses, c.Doubts, c.Met) {
+		if j.Run == r {
+			return j
+		}
+	}
+	return Judgement{Run: r, Verdict: gate.Missed}
+}
+
+// Judgement says whether a run meets a threshold, and with which value.
+type Judgement struct {
 	Run         *result.Result
+	Verdict     gate.Verdict
 	Value       float64
 	Defined     bool
 	gate.Reason         // why the run does not meet the threshold, although its value does
-	excess      float64 // the distance from the bound
+	distance    float64 // from the bound
 }
 
 // CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
@@ -38,23 +52,35 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 		if t.Metric.Faults && r.Availability == nil || t.Metric.Name == metric.Missed && !result.HasDeadlines(r) {
 			continue
 		}
-		c.Checked++
-		v, defined := t.Metric.Of(r)
-		switch verdict, why := gate.Judge(t, r); {
-		case !defined, r.Peak != nil && r.Peak.Shape == result.PeakNone:
-			c.Misses = append(c.Misses, Miss{Run: r, excess: math.Inf(1)})
-		case verdict == gate.Inconclusive:
-			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Reason: why})
-		case !why.Stands():
-			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, Reason: why, excess: math.Inf(1)})
-		case verdict == gate.Missed:
-			c.Misses = append(c.Misses, Miss{Run: r, Value: v, Defined: true, excess: math.Abs(v - t.Bound)})
-		case oneSeed && !gate.SeedSuffices(t, r):
-			c.Doubts = append(c.Doubts, Miss{Run: r, Value: v, Defined: true, Reason: gate.Reason{Finding: string(caveat.OneSeed)}})
-		case steady.Of(r).NotSteady():
-			c.Unsteady++
+		switch j := judge(t, r, oneSeed); j.Verdict {
+		case gate.Missed:
+			c.Misses = append(c.Misses, j)
+		case gate.Inconclusive:
+			c.Doubts = append(c.Doubts, j)
+		case gate.Met:
+			c.Met = append(c.Met, j)
+			if steady.Of(r).NotSteady() {
+				c.Unsteady++
+			}
 		}
 	}
-	slices.SortStableFunc(c.Misses, func(x, y Miss) int { return cmp.Compare(y.excess, x.excess) })
+	slices.SortStableFunc(c.Misses, func(x, y Judgement) int { return cmp.Compare(y.distance, x.distance) })
+	slices.SortStableFunc(c.Met, func(x, y Judgement) int { return cmp.Compare(x.distance, y.distance) })
 	return c
+}
+
+func judge(t metric.Comparison, r *result.Result, oneSeed bool) Judgement {
+	v, defined := t.Metric.Of(r)
+	if !defined || r.Peak != nil && r.Peak.Shape == result.PeakNone {
+		return Judgement{Run: r, Verdict: gate.Missed, distance: math.Inf(1)}
+	}
+	j := Judgement{Run: r, Value: v, Defined: true, distance: math.Abs(v - t.Bound)}
+	j.Verdict, j.Reason = gate.Judge(t, r)
+	switch {
+	case !j.Stands():
+		j.distance = math.Inf(1)
+	case j.Verdict == gate.Met && oneSeed && !gate.SeedSuffices(t, r):
+		j.Verdict, j.Reason = gate.Inconclusive, gate.Reason{Finding: string(caveat.OneSeed)}
+	}
+	return j
 }

@@ -19,7 +19,7 @@ func TestMissesOfAThreshold(t *testing.T) {
 		"failover":   {1, 0, 0.0, false},
 	} {
 		c := CheckThreshold(metric.Comparison{Metric: result.KnownMetrics().MustParse(name), Op: ">", Bound: 100}, runs)
-		got := []any{c.Checked, c.Unsteady}
+		got := []any{c.Checked(), c.Unsteady}
 		for _, m := range c.Misses {
 			got = append(got, m.Value, m.Defined)
 		}

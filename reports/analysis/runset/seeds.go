@@ -133,7 +133,7 @@ func WindowBias(m *metric.Metric, class string, sides ...[]*result.Result) (bias
 
 // countRequests returns the number of requests of which m is a share, and the number of unfinished ones that it may count.
 func countRequests(m *metric.Metric, class string, runs []*result.Result) (requests, atEnd uint64) {
-	if m.Name == metric.StarvedWorst {
+	if m.Name == metric.Starved && class == metric.All && len(runs) > 0 && runs[0].HasClasses() {
 		class = cmp.Or(WorstClass(runs), rarestClass(runs[0]))
 	}
 	for _, r := range runs {

@@ -21,9 +21,10 @@ func TestRareShareOverSeeds(t *testing.T) {
 		values []float64
 		half   float64
 	}{
-		{&result.StarvedMetric, "all", []float64{0, 0, 0}, z2 / (6000 + z2)},
+		{&result.StarvedOverallMetric, "all", []float64{0, 0, 0}, z2 / (6000 + z2)},
+		{&result.StarvedMetric, "all", []float64{0, 0, 0}, z2 / (300 + z2)}, // The rarest class is the least certain.
 		{&result.StarvedMetric, "long", []float64{0, 0, 0}, z2 / (300 + z2)},
-		{&result.StarvedMetric, "all", []float64{0.1, 0.2, 0.3}, 4.303 * 0.1 / math.Sqrt(3)}, // Student's t is wider
+		{&result.StarvedOverallMetric, "all", []float64{0.1, 0.2, 0.3}, 4.303 * 0.1 / math.Sqrt(3)}, // Student's t is wider
 		{&result.StarvedMetric, "short", []float64{0.1, 0.2, 0.3}, 4.303*0.1/math.Sqrt(3) + 0.01},
 		{&result.ThroughputMetric, "all", []float64{5, 5, 5}, 0},
 	} {

@@ -85,7 +85,7 @@ func (t runTables) summary() string {
 		}
 		cells = append(cells, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), half, units.Percent(r.AbortRatio),
 			prose.OrDash(r.Committed, units.Time(r.Latency.P50NS)), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS)),
-			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), runtext.StarvedCell(units.Share(r.Starved), metric.All, r), fair, r.Isolation.Found, shortDigest(r.Digest))
+			prose.OrDash(r.Committed, units.Count(uint64(r.Attempts.Max))), runtext.StarvedShare(metric.All, r), fair, r.Isolation.Found, shortDigest(r.Digest))
 		g.Add(cells...)
 	}
 	return t.Titled("Summary", g)
@@ -174,13 +174,17 @@ func differenceCell(v *rank.Variant, base []*result.Result) string {
 
 // intervals is the table of each run's own confidence intervals.
 func (t runTables) intervals() string {
-	g := t.Table("mean latency", "p99 latency", "starved")
+	starved := &result.StarvedMetric
+	if slices.ContainsFunc(t.Results, (*result.Result).HasClasses) { // A single class of several has no interval within a run.
+		starved = &result.StarvedOverallMetric
+	}
+	g := t.Table("mean latency", "p99 latency", starved.Short)
 	for _, r := range t.Results {
 		cell := func(d *result.Definition) string {
 			return prose.Interval(result.Interval{Mean: d.Value(r, metric.All), Half: d.HalfWidth(r)}, d.Metric)
 		}
 		g.Add(append(t.Label(r), prose.OrDash(r.Committed, cell(&result.MeanLatencyMetric)),
-			prose.OrDash(r.Committed, cell(&result.P99Metric)), runtext.StarvedCell(cell(&result.StarvedMetric), metric.All, r))...)
+			prose.OrDash(r.Committed, cell(&result.P99Metric)), runtext.StarvedCell(cell(starved), metric.All, r))...)
 	}
 	return t.Titled("Latency and starvation, with 95% confidence intervals", g)
 }

@@ -2,7 +2,9 @@ package details
 
 import (
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/metric"
 	"interleave/reports/render/prose"
+	"interleave/reports/render/runtext"
 )
 
 // phases shows the main metrics of each measured phase.
@@ -15,7 +17,7 @@ func (t runTables) phases() string {
 			latency := func(ns int64) string { return prose.OrDash(p.Committed, units.Time(ns)) }
 			if p.WindowNS > 0 {
 				g.Add(append(t.Label(r), p.Name, units.Rate(p.Throughput.Mean), units.Percent(p.AbortRatio),
-					latency(p.Latency.MeanNS), latency(p.Latency.P50NS), latency(p.Latency.P99NS), units.Count(p.Starved), units.Count(p.Unfinished))...)
+					latency(p.Latency.MeanNS), latency(p.Latency.P50NS), latency(p.Latency.P99NS), runtext.StarvedShare(metric.PhasePrefix+p.Name, r), units.Count(p.Unfinished))...)
 			}
 		}
 	}

@@ -150,7 +150,7 @@ func (t runTables) classes() string {
 		for i := range r.Classes {
 			k := &r.Classes[i]
 			g.Add(append(t.Label(r), k.Name, units.Count(k.Committed), prose.OrDash(k.Committed, units.Digits(k.OpsMean)), units.Percent(k.AbortRatio),
-				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedCell(units.Count(k.Starved), k.Name, r),
+				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedShare(k.Name, r),
 				prose.OrDash(k.Committed, units.Time(k.Latency.P50NS)), prose.OrDash(k.Committed, units.Time(k.Latency.P99NS)))...)
 		}
 	}
@@ -197,7 +197,7 @@ func (t runTables) clientGroups() string {
 		for i := range r.ClientGroups {
 			k := &r.ClientGroups[i]
 			g.Add(append(t.Label(r), k.Name, units.Count(k.Committed), units.Percent(k.AbortRatio),
-				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedCell(units.Count(k.Starved), metric.All, r),
+				prose.OrDash(k.Committed, units.Count(uint64(k.Attempts.Max))), runtext.StarvedCell(units.Share(stats.Ratio(k.Starved, k.Requests())), metric.All, r),
 				prose.OrDash(k.Committed, units.Time(k.Latency.P50NS)), prose.OrDash(k.Committed, units.Time(k.Latency.P99NS)))...)
 		}
 	}

@@ -45,7 +45,7 @@ func (t runTables) starvationTable() string {
 	}) {
 		return ""
 	}
-	g := t.classTable([]string{"threshold", "late", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
+	g := t.classTable([]string{"threshold", "late count", "starved count", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
 		s := k.Starvation
 		if s == nil || s.Threshold == nil {
 			return []string{runtext.AttemptLimit(r), "–", units.Count(k.Starved), "–", "–", "–", "–"}

@@ -3,7 +3,6 @@ package charts
 import (
 	"slices"
 
-	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/plot"
@@ -18,9 +17,6 @@ func (s *Set) ranked() []measure {
 		return nil
 	}
 	out := measureOf(plot.Measure{By: rank.ByMetric(m), Kind: "metric " + m.String()})
-	if out.By == rank.ByWorstClass { // The figure keeps the name that it has without classes.
-		out.Kind = "metric " + metric.Starved
-	}
 	out.ranked = true
 	if out.By == rank.ByGoodput {
 		return []measure{out, measureOf(plot.Missed)}

@@ -47,7 +47,7 @@ func Headline(c *rank.Conclusion, others ...rank.By) []string {
 	exception := t.exception()
 	line := t.opened(t.outcome()).add(exception).capitalized()
 	for _, by := range others {
-		needed := c.Leads == nil && exception == "" || by == rank.ByWorstClass && len(c.Standings) == 1
+		needed := c.Leads == nil && exception == "" || by == rank.ByStarved && c.Results[0].HasClasses() && len(c.Standings) == 1
 		if !needed || by == c.By {
 			continue
 		}
@@ -336,7 +336,7 @@ func (t *conclusionText) rival() string {
 func (t *conclusionText) rivals() string { return t.rival() + "s" }
 
 // absences says what a value of 0 means, for the metrics in which it is common.
-var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves", rank.ByWorstClass: "no request starves"}
+var absences = map[rank.By]string{rank.ByAbortRate: "no attempt aborts", rank.ByStarved: "no request starves"}
 
 func (t *conclusionText) ties() Sentence {
 	level, about := t.Having(rank.Tie, rank.Undecided), " in "+t.By.Metric().Title()

@@ -26,6 +26,13 @@ func StarvedCell(cell, class string, runs ...*result.Result) string {
 	return cell
 }
 
+// StarvedShare returns the StarvedCell with the metric starved.
+func StarvedShare(class string, runs ...*result.Result) string {
+	m := result.StarvedMetric.Metric
+	m.Class = class
+	return StarvedCell(ShareCell(m, runs...), class, runs...)
+}
+
 // ShareCell returns the cell of a table for the mean of a share, or a dash if that is undefined in the runs.
 func ShareCell(m metric.Metric, runs ...*result.Result) string {
 	share, defined := metric.Mean(m, runs)

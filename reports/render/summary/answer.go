@@ -89,8 +89,8 @@ func conclusionOf(c *rank.Comparison) []string {
 		outages = nil
 	}
 	tieBreakers := []rank.By{rank.ByStarved, rank.ByP99}
-	if len(c.Results[0].Classes) > 1 { // The totals favour a protocol that starves a rare class.
-		tieBreakers = []rank.By{rank.ByWorstClass}
+	if c.Results[0].HasClasses() { // The p99 latency favours a protocol that starves a rare class.
+		tieBreakers = []rank.By{rank.ByStarved}
 	}
 	return append(ranktext.Headline(c.Applicable().Conclusion(), tieBreakers...), outages...)
 }

@@ -54,12 +54,8 @@ type contextColumn struct {
 }
 
 var (
-	abortColumn = contextColumn{[2]string{"abort", "rate"}, 5, func(v *rank.Variant) string {
-		return units.Share(v.Mean(func(r *result.Result) float64 { return r.AbortRatio }))
-	}}
-	p99Column = contextColumn{[2]string{"p99", "latency"}, 7, func(v *rank.Variant) string {
-		return prose.OrDash(v.Runs[0].Committed, prose.Time(v.Mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })))
-	}}
+	abortColumn      = contextColumn{[2]string{"abort", "rate"}, 5, func(v *rank.Variant) string { return runtext.ShareCell(result.AbortRateMetric.Metric, v.Runs...) }}
+	p99Column        = latencyColumn(result.P99Metric.Metric)
 	missedColumn     = contextColumn{[2]string{"", "missed"}, 6, func(v *rank.Variant) string { return runtext.ShareCell(result.MissedMetric.Metric, v.Runs...) }}
 	failedColumn     = contextColumn{[2]string{"", "failed"}, 6, func(v *rank.Variant) string { return runtext.ShareCell(result.FailedMetric.Metric, v.Runs...) }}
 	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(v *rank.Variant) string { return units.Rate(v.Throughput().Mean) }}
@@ -70,18 +66,21 @@ var (
 func boundedLatencyColumn(condition string) (contextColumn, bool) {
 	bounds, _ := peakload.ParseCondition(condition) // nil if it names a metric that this build lacks
 	for _, m := range bounds.Metrics() {
-		if _, ok := metric.ParsePercentile(m.Name); !ok {
-			continue
+		if _, ok := metric.ParsePercentile(m.Name); ok {
+			return latencyColumn(m), true
 		}
-		return contextColumn{[2]string{m.String(), "latency"}, max(p99Column.width, layout.Width(m.String())), func(v *rank.Variant) string {
-			mean, defined := metric.Mean(m, v.Runs)
-			if !defined {
-				return "–"
-			}
-			return prose.Time(mean)
-		}}, true
 	}
 	return contextColumn{}, false
+}
+
+func latencyColumn(m metric.Metric) contextColumn {
+	return contextColumn{[2]string{m.String(), "latency"}, max(len("latency"), layout.Width(m.String())), func(v *rank.Variant) string {
+		mean, defined := metric.Mean(m, v.Runs)
+		if !defined {
+			return "–"
+		}
+		return prose.Time(mean)
+	}}
 }
 
 // contextColumns returns the main metrics other than the ranked one. For peaks, the load takes the place of one.
@@ -158,7 +157,7 @@ func (w *bodyWriter) columns() *columns {
 	if showsShutOut(w.Comparison) {
 		cols.context = append(cols.context, shutOutColumn)
 	}
-	if w.By == rank.ByWorstClass {
+	if w.By == rank.ByStarved && slices.ContainsFunc(w.Results, (*result.Result).HasClasses) {
 		cols.remark = worstClassColumn
 	}
 	if listsPeaks(w.Comparison) {

@@ -54,7 +54,9 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	n.Headline = slices.Concat(critical, conclusionOf(c), others)
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))
-		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })
+		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int {
+			return cmp.Compare(result.StarvedMetric.Value(y, metric.All), result.StarvedMetric.Value(x, metric.All))
+		})
 		byShare = slices.DeleteFunc(byShare, (*result.Result).Faulted)
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {
 			n.Starved = append(n.Starved, s.runs.Explain(r)...)

@@ -178,13 +178,13 @@ func TestThresholds(t *testing.T) {
 		results []*result.Result
 		want    string
 	}{
-		{"p99 <= 120ns", fake.TwoProtocols("ops", 10, 20), "met     p99 <= 120ns in 4 runs\n"},
+		{"p99 <= 120ns", fake.TwoProtocols("ops", 10, 20), "met     p99 <= 120ns in 4 runs, at worst: 120 ns\n"},
 		{"p99 < 110ns", fake.TwoProtocols("ops", 10, 20), "MISSED  p99 < 110ns in 2 of 4 runs\n  b, ops 2: 120 ns\n  b, ops 1: 110 ns\n"},
 		{"abort_ratio = 0", unfinished, "INCONCLUSIVE  abort_ratio = 0 in 2 of 4 runs\n  2 runs without a result\n"},
-		{"throughput_lost < 31%", faults, "met     throughput_lost < 31% in 1 run\n"},
+		{"throughput_lost < 31%", faults, "met     throughput_lost < 31% in 1 run: 30.0%\n"},
 		{"unavailable < 2s", elections[:1], "INCONCLUSIVE  unavailable < 2s in 1 of 1 run\n  a: 1.00 s, but that can double by chance; use --seed 1..5\n"},
-		{"unavailable <= 2s", elections[:1], "met     unavailable <= 2s in 1 run\n"},
-		{"unavailable < 2s", elections, "met     unavailable < 2s in 2 runs\n"},
+		{"unavailable <= 2s", elections[:1], "met     unavailable <= 2s in 1 run: 1.00 s\n"},
+		{"unavailable < 2s", elections, "met     unavailable < 2s in 2 runs, at worst: 1.00 s\n"},
 		{"recovery < 1s", faults, "MISSED  recovery < 1s in 1 of 1 run\n  a, fault crash:n1@1s: undefined\n"},
 	} {
 		all, err := metric.Threshold.Parse(result.KnownMetrics(), c.text)

@@ -22,14 +22,14 @@ import (
 const maxClassRows = 4
 
 var starvedColumn = contextColumn{[2]string{"", "starved"}, 7, func(v *rank.Variant) string {
-	return runtext.StarvedCell(units.Share(v.Mean(func(r *result.Result) float64 { return r.Starved })), metric.All, v.Runs...)
+	return runtext.StarvedShare(metric.All, v.Runs...)
 }}
 
 // slowestVictimColumn says how badly the starved requests of a class fare. Their share only says how many there are.
 func slowestVictimColumn(class string) contextColumn {
 	return contextColumn{[2]string{"slowest", "victim"}, 7, func(v *rank.Variant) string {
 		of := class
-		if v.By == rank.ByWorstClass {
+		if v.By == rank.ByStarved {
 			of = runset.WorstClass(v.Runs)
 		}
 		ns := runset.SlowestVictim(of, v.Runs...)

@@ -24,7 +24,7 @@ func TestSummaryNamesTheVictimsOfEachProtocol(t *testing.T) {
 	runs := []*result.Result{run("2pl", 27, 4, result.Starvation{BlockingNS: 2, RestartsNS: 1}), run("occ", 0, 12, result.Starvation{RestartsNS: 1})}
 	text := summaryLine(t, runs...) + prose.Breakable(narrate(runs).Starved[0])
 	for _, want := range []string{
-		" 3.1% ", " 1.2% ", "worst first: occ long 12% by restarts 2pl long 4.0% by waiting, short 3.0% by waiting",
+		"10% 0 4.0% occ", "10% 0 12% Starved", "worst first: occ long 12% by restarts 2pl long 4.0% by waiting, short 3.0% by waiting",
 		"occ, class long, 12% by restarts",
 	} {
 		if !strings.Contains(text, want) {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
@@ -40,23 +42,29 @@ func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, wi
 // thresholdLines describes the outcome of one threshold. absent is the number of runs without a result.
 func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text string, verdict gate.Verdict) {
 	check := regress.CheckThreshold(t, w.Results)
-	misses, runs := check.Misses, units.Quantity(uint64(check.Checked+absent), "run", "runs")
+	misses, runs := check.Misses, units.Quantity(uint64(check.Checked()+absent), "run", "runs")
 	heading, verdict := "MISSED  ", gate.Missed
 	if len(misses) == 0 {
 		// The runs that are only in doubt because others are missing need no line.
-		misses = slices.DeleteFunc(check.Doubts, func(m regress.Miss) bool { return m.Reason == gate.Reason{Finding: gate.Incomplete} })
+		misses = slices.DeleteFunc(check.Doubts, func(m regress.Judgement) bool { return m.Reason == gate.Reason{Finding: gate.Incomplete} })
 		heading, verdict = "INCONCLUSIVE  ", gate.Inconclusive
 	}
 	if len(misses)+absent == 0 {
 		if check.Unsteady > 0 {
 			runs += " (" + units.Count(uint64(check.Unsteady)) + " not in steady state)"
 		}
+		if len(check.Met) > 1 {
+			runs += ", at worst"
+		}
+		if check.Met != nil {
+			runs += ": " + judgedValue(t, check.Met[0]).String()
+		}
 		return w.Wrap("met     " + t.String() + " in " + runs), gate.Met
 	}
 	text = w.Wrap(heading + t.String() + " in " + units.Count(uint64(len(misses)+absent)) + " of " + runs)
 	line := func(s string) { text += "  " + prose.Wrap(s, w.Width-2, "    ") + "\n" }
 	for _, m := range misses[:min(len(misses), maxMissesListed)] {
-		line(w.Name(m.Run) + ": " + missedValue(t, m, verdict))
+		line(w.Name(m.Run) + ": " + judgedValue(t, m).String())
 	}
 	if more := len(misses) - maxMissesListed; more > 0 {
 		line("and " + units.Count(uint64(more)) + " more" + map[gate.Verdict]string{gate.Missed: ", closer to the threshold"}[verdict])
@@ -67,46 +75,80 @@ func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text st
 	return text, verdict
 }
 
-// missedValue formats the value of a run that misses a threshold. It adds the exact value if rounding
-// makes it look like the bound.
-func missedValue(t metric.Comparison, m regress.Miss, verdict gate.Verdict) string {
-	if o := m.Run.Outcome(); o != 0 && slices.Contains([]string{"unsteady", "unstable", "overloaded", "collapsed"}, t.Metric.Name) {
-		return "the outcome is " + o.Kind()
+// RunVerdict says whether one run meets all of some thresholds, in the words of CheckThresholds.
+type RunVerdict struct {
+	Verdict gate.Verdict
+	// Values names the metrics of the thresholds that have this verdict. Each has its value, and the reason if that alone does not decide.
+	Values message.Message
+}
+
+// JudgeRuns is like CheckThresholds, but returns a verdict for each run.
+func JudgeRuns(thresholds metric.Conjunction, results []*result.Result) []RunVerdict {
+	results = result.WithLosses(result.Printable(results))
+	verdicts := make([]RunVerdict, len(results))
+	for _, t := range thresholds {
+		check := regress.CheckThreshold(t, results)
+		for i, r := range results {
+			j, v := check.Of(r), &verdicts[i]
+			value := message.Sprintf("%s: %v", t.Metric.Title(), judgedValue(t, j))
+			if j.Verdict > v.Verdict || v.Values == nil {
+				*v = RunVerdict{j.Verdict, value}
+			} else if j.Verdict == v.Verdict {
+				v.Values = message.Sprintf("%v; %v", v.Values, value)
+			}
+		}
 	}
-	if !m.Defined {
-		return t.Metric.FormatUndefined()
+	return verdicts
+}
+
+// judgedValue formats the value that a threshold has judged, with the reason for a verdict that the value does not explain.
+func judgedValue(t metric.Comparison, j regress.Judgement) message.Message {
+	if o := j.Run.Outcome(); o != 0 && j.Verdict != gate.Met && slices.Contains([]string{"unsteady", "unstable", "overloaded", "collapsed"}, t.Metric.Name) {
+		return message.Text("the outcome is " + o.Kind())
 	}
-	v := m.Value
-	text := t.Metric.Format(v)
+	if !j.Defined {
+		return message.Text(t.Metric.FormatUndefined())
+	}
+	text := formatBeside(t, j)
 	switch {
-	case m.Finding == string(caveat.OneSeed):
-		return text + ", but that can double by chance; use --seed 1..5"
-	case m.Finding != "" && m.Bias == 0:
-		return text + ", but that is not valid: " + caveattext.MarkOf(m.Finding)
-	case verdict == gate.Inconclusive:
-		return text + ", but a longer run may give more; " + longerRun(m.Run)
-	case m.Bias.Has(gate.EndedTooSoon):
-		return text + ", but that leaves out unfinished requests which are already too old (oldest: " + units.Time(m.Run.OldestNS) + ")"
-	case m.Bias != 0:
-		return runtext.Biased(t.Metric, m.Run, m.Bias)
+	case j.Finding == string(caveat.OneSeed):
+		return message.Sprintf("%s, but that can double by chance; %v", text, note.Changes{}.Set("seed", "1..5").Advise("use"))
+	case j.Finding != "" && j.Bias == 0:
+		text += ", but that is not valid: " + caveattext.MarkOf(j.Finding)
+	case j.Verdict == gate.Inconclusive:
+		return message.Sprintf("%s, but a longer run may give more; %v", text, longerRun(j.Run))
+	case j.Bias.Has(gate.EndedTooSoon):
+		text += ", but that leaves out unfinished requests which are already too old (oldest: " + units.Time(j.Run.OldestNS) + ")"
+	case j.Bias != 0:
+		text += ", but that is too low: " + runtext.Biased(t.Metric, j.Run, j.Bias)
 	}
-	if v == t.Bound || text != t.Metric.Format(t.Bound) {
-		return text
+	return message.Text(text)
+}
+
+// formatBeside formats a value that stands beside its bound. It adds the exact value if rounding makes the two look equal, and
+// names the class whose value it is.
+func formatBeside(t metric.Comparison, j regress.Judgement) string {
+	text := t.Metric.Format(j.Value)
+	if j.Value != t.Bound && text == t.Metric.Format(t.Bound) {
+		exact := units.Exact(j.Value)
+		if t.Metric.Unit == metric.Time {
+			exact += " ns"
+		}
+		text += " (" + exact + ")"
 	}
-	exact := units.Exact(v)
-	if t.Metric.Unit == metric.Time {
-		exact += " ns"
+	if t.Metric.OfWorstClass() && j.Run.HasClasses() && j.Value > 0 {
+		text += " of class " + runset.WorstClass([]*result.Result{j.Run})
 	}
-	return text + " (" + exact + ")"
+	return text
 }
 
 // longerRun says how to get a run that can decide a threshold.
-func longerRun(r *result.Result) string {
+func longerRun(r *result.Result) message.Message {
 	if remedy := steady.Of(r).Remedy; remedy != nil {
-		return remedy.Advise("use").String()
+		return remedy.Advise("use")
 	}
 	if r.Phases != nil {
-		return "lengthen the last phase"
+		return message.Text("lengthen the last phase")
 	}
-	return "run for longer"
+	return message.Text("run for longer")
 }

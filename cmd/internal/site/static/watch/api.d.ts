@@ -49,6 +49,7 @@ export interface Card {
 export interface CardGrade {
 	text: string
 	tone: string
+	values: string
 }
 
 export interface Character {
@@ -105,7 +106,6 @@ export interface Grade {
 	code: string
 	solved: boolean
 	verdict: string
-	reached: Array<boolean>
 	tone: string
 	cards: Array<CardGrade>
 }

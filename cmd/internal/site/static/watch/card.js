@@ -47,6 +47,7 @@ export function card(run, context) {
 			h('p', {class: 'muted'}, run.summary),
 			run.variant && h('p', {}, h('b', {}, run.variant)),
 			run.grade && h('p', {class: run.grade.tone}, signed(run.grade.tone, run.grade.text)),
+			run.grade && h('p', {}, run.grade.values),
 			!stale && outcome?.failure && h('p', {class: 'bad'}, `Failed. ${sentence(outcome.failure)}`),
 			run.error && h('p', {class: 'bad error'}, sentence(run.error)),
 			(run.error || !stale && outcome?.failure) && catalog.files?.includes(run.protocol)
