@@ -63,14 +63,20 @@ func (c *Class) OpenGradebook(path, column string) (notes []string, err error) {
 	}
 	var missing []string
 	for _, s := range c.Submissions {
-		if c.Gradebook.rows[s.student] == nil {
+		// A number that several names share is no student's ID, but perhaps that of a quiz or a year.
+		isShared := slices.ContainsFunc(students, func(other student) bool { return other.id == s.student.id && other != s.student })
+		if isShared || c.Gradebook.rows[s.student] == nil {
+			delete(c.Gradebook.rows, s.student)
 			missing = append(missing, s.Name)
 		}
 	}
-	if len(missing) == len(students) {
+	if len(missing) == len(students) && path == "" {
+		c.Gradebook = nil
+		return []string{"there is no file to import, because the students share their IDs"}, nil
+	} else if len(missing) == len(students) {
 		return nil, fmt.Errorf("%s has none of the students, such as %s: want the file of the same course and assignment", path, missing[0])
 	} else if missing != nil {
-		notes = append(notes, importFile+" leaves out those who are excused or not in the gradebook: "+strings.Join(missing, ", "))
+		notes = append(notes, importFile+" leaves out those who are excused, or have no row of their own in the gradebook: "+strings.Join(missing, ", "))
 	}
 	if _, total := assignment.Score(c.Assignment.Items(nil)); c.Gradebook.maxPoints != 0 && c.Gradebook.maxPoints != total {
 		notes = append(notes, fmt.Sprintf("%s scales the %s points to the gradebook's %s", importFile, number(total), number(c.Gradebook.maxPoints)))
@@ -143,8 +149,9 @@ var canvasAssignment = lazyregexp.New(`^(.*) \(\d+\)$`)
 func canvasGradebook(t *sheet.Table, students []student, titles ...string) (*Gradebook, error) {
 	headings := t.Header.Cells
 	id, section := slices.Index(headings, "ID"), slices.Index(headings, "Section")
-	if id < 0 || section < id {
-		return nil, errors.New("it lacks the column ID or Section: want the export of the course's gradebook in Canvas")
+	possible := slices.IndexFunc(t.Rows, func(row sheet.Row) bool { return row.Cells[0] == "Points Possible" })
+	if id < 0 || section < id || possible < 0 {
+		return nil, errors.New("it lacks the column ID, a later column Section, or the row Points Possible: want the export of the course's gradebook in Canvas")
 	}
 	all := matching(headings[section:], canvasAssignment().MatchString)
 	chosen := matching(all, func(heading string) bool {
@@ -157,15 +164,15 @@ func canvasGradebook(t *sheet.Table, students []student, titles ...string) (*Gra
 	}
 	column := slices.Index(headings, chosen[0])
 	kept := func(cells []string) []string { return append(slices.Clone(cells[:section+1]), cells[column]) }
-	g := &Gradebook{head: [][]string{kept(headings)}, rows: map[student][][]string{}, column: section + 1}
+	g := &Gradebook{rows: map[student][][]string{}, column: section + 1, maxPoints: numberIn(t, t.Rows[possible], column)}
+	if g.maxPoints < 0 {
+		return nil, fmt.Errorf("row %d: %q is not allowed as the points possible: want a number", t.Rows[possible].Number, t.Rows[possible].Cells[column])
+	}
+	g.head = [][]string{kept(headings), kept(t.Rows[possible].Cells)}
+	g.head[1][g.column] = number(g.maxPoints)
 	byID := map[string][][]string{}
 	for _, row := range t.Rows {
-		if row.Cells[0] == "Points Possible" {
-			if g.maxPoints = numberIn(t, row, column); g.maxPoints < 0 {
-				return nil, fmt.Errorf("row %d: %q is not allowed as the points possible: want a number", row.Number, row.Cells[column])
-			}
-			g.head = append(g.head, append(kept(row.Cells)[:g.column], number(g.maxPoints)))
-		} else if isExcused := strings.EqualFold(row.Cells[column], "EX"); !isExcused {
+		if isExcused := strings.EqualFold(row.Cells[column], "EX"); !isExcused {
 			byID[row.Cells[id]] = [][]string{kept(row.Cells)}
 		}
 	}
@@ -179,7 +186,7 @@ func canvasGradebook(t *sheet.Table, students []student, titles ...string) (*Gra
 
 var (
 	participant = lazyregexp.New(`^\D+(\d+)$`)
-	timeOrNever = lazyregexp.New(`^'?-$|\d[:.h]\d\d`)
+	timeOrNever = lazyregexp.New(`^'?-$|\d:\d\d|\d{4}.*\d[.h]\d\d`)
 )
 
 // moodleGradebook finds the columns of a worksheet by their order and their cells, because the headings are translated:
@@ -200,6 +207,9 @@ func moodleGradebook(t *sheet.Table, students []student) (*Gradebook, error) {
 		} else if all(func(row sheet.Row) bool { return timeOrNever().MatchString(row.Cells[i]) }) {
 			modified = i
 		}
+	}
+	if i := slices.Index(t.Header.Cells, "Last modified (grade)"); i >= 0 { // Its cells may have been cleared.
+		modified = i
 	}
 	if maximum == 0 || modified < maximum || !all(func(row sheet.Row) bool { return participant().MatchString(row.Cells[0]) }) {
 		return nil, errors.New("it lacks the identifiers, the maximum grade or the time of the last grade: want the grading worksheet of an assignment in Moodle that is graded in points")

@@ -67,7 +67,7 @@ func TestFilesToImport(t *testing.T) {
 	inMoodle := []string{"Jo_101_assignsubmission_file", "Al_102_assignsubmission_file", "Ed_103_assignsubmission_file"}
 	for _, c := range [][2]string{
 		{imported(t, "", "", inCanvas...), "[]\nStudent,ID,SIS User ID,SIS Login ID,Section,Wound-wait\ndoe,101,,,,87.5\nroe,102,,,,0\nmoe,104,,,,0\n"},
-		{imported(t, canvasExport, "", inCanvas...), `[import.csv leaves out those who are excused or not in the gradebook: moe import.csv scales the 100 points to the gradebook's 20]
+		{imported(t, canvasExport, "", inCanvas...), `[import.csv leaves out those who are excused, or have no row of their own in the gradebook: moe import.csv scales the 100 points to the gradebook's 20]
 Student,ID,SIS User ID,SIS Login ID,Section,HW 3 (8)
 Points Possible,,,,,20
 "Doe, Jo",101,s1,jo,A,17.5
@@ -79,7 +79,7 @@ Participant 101,Jo,Submitted,8.75,10.00,'-
 Participant 102,Al,Submitted,0,10.00,"Monday, 4 January 2027, 9:30 AM"
 `},
 		// The IDs of the groups are those of other groups' members.
-		{imported(t, groupWorksheet, "", "Team 1A_3_assignsubmission_file", "Renamed_1_assignsubmission_file"), `[import.csv leaves out those who are excused or not in the gradebook: Renamed import.csv scales the 100 points to the gradebook's 10]
+		{imported(t, groupWorksheet, "", "Team 1A_3_assignsubmission_file", "Renamed_1_assignsubmission_file"), `[import.csv leaves out those who are excused, or have no row of their own in the gradebook: Renamed import.csv scales the 100 points to the gradebook's 10]
 ID,Name,Status,Gruppe,Bewertung,Bestwertung,Geändert
 Teilnehmer/in1,Jo,Abgegeben,Team_1/A,"8,75","10,00",'-
 Teilnehmer/in2,Al,Abgegeben,Team_1/A,"8,75","10,00",'-
@@ -96,6 +96,9 @@ Teilnehmer/in2,Al,Abgegeben,Team_1/A,"8,75","10,00",'-
 		{imported(t, canvasExport, "", inMoodle...), "want the grading worksheet"},
 		{imported(t, worksheet, "", inCanvas...), "want the export of the course's gradebook"},
 		{imported(t, strings.ReplaceAll(worksheet, "10.00", "Pass"), "", inMoodle...), "graded in points"},
+		{imported(t, strings.Replace(canvasExport, "Points Possible", "", 1), "", inCanvas...), "the row Points Possible"},
+		{imported(t, strings.ReplaceAll(worksheet, ",-,", ",,"), "", inMoodle...), "Last modified (grade)\nParticipant 101,Jo,Submitted,8.75,10.00,\n"},
+		{imported(t, "", "", "doe7_question_101_1_a.py", "roe8_question_101_2_a.py"), "share their IDs]\n"},
 		{imported(t, worksheet, "", "ann.py"), "have no IDs"},
 		{imported(t, "", "", inMoodle...), "add --gradebook"},
 		{imported(t, canvasExport, "", "anon_abcde_1_a.py"), "in SpeedGrader]\n"},
