@@ -44,8 +44,9 @@ const (
 	largeRequests, maxLargeRequests = 10_000, 250_000
 	// coarseClients suffice to contend for coarse locks. More would all queue for one, which takes long to simulate.
 	coarseClients = 8
-	// largeLimit is no limit in practice. A hang is found by hangLimit, or by the supervisor of a file.
-	largeLimit = 24 * time.Hour
+	// runLimit is no limit in practice, because it would count the time for which a protocol's process waits for a busy machine.
+	// A hang is found by hangLimit, or by the supervisor of a file.
+	runLimit = 24 * time.Hour
 
 	// maxPrintedSteps is the length of a schedule that still fits a screen and a command. JSON has the longer ones too.
 	maxPrintedSteps = 200
@@ -328,13 +329,13 @@ const longest = 1 << 30
 // fuzz runs the small cases, and then the large ones. It adds their attempts to r.
 func (t *Test) fuzz(ctx context.Context, r *Report) *property.Failure {
 	small := fuzzer.Search{
-		Space: t.space(), First: 1, Step: 1, Last: fuzzCases, Parallel: 1, NoShrinking: !r.Passed,
+		Space: t.space(), First: 1, Step: 1, Last: fuzzCases, Parallel: 1, NoShrinking: !r.Passed, Timeout: runLimit,
 		NewExecutor: func() pool.Executor { return t.Engine },
 		Progress:    func(status string) { t.Progress("testing fuzz, " + status) },
 	}
 	large := small
 	large.Large = max(1, int(min(int64(t.Search.Schedules)*largeRequests/int64(property.DefaultSearch.Schedules), maxLargeRequests)))
-	large.Seed, large.Last, large.Timeout = rng.Seed(t.Search.Seed), large.LargeCases(), largeLimit
+	large.Seed, large.Last = rng.Seed(t.Search.Seed), large.LargeCases()
 	if t.Search.Waives(property.Conflicts) {
 		large.MaxClients = coarseClients
 	}
