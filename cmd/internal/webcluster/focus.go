@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"interleave/reports/analysis/replay"
 )
 
 // followed returns the transaction that the view follows, or nil if the run has none.
@@ -14,9 +16,9 @@ func (r *request) followed(h *history) (*transaction, error) {
 		return nil, fmt.Errorf("link: txn %d is not allowed: want one of the run's %d transactions", uint64(r.txn), len(h.Attempts))
 	case t != nil && r.edited == absent:
 		return t, nil
-	case t != nil && t.Begin < r.edited && (!r.added || r.edited <= t.life().To):
-		// A transaction that begins after an edit is another one, whatever its number. A new fault replaces one that
-		// has finished.
+	case t != nil && t.Begin < r.edited && (!r.added || r.edited <= t.lastEvent()):
+		// A transaction that begins after an edit is another one, whatever its number. A new fault replaces one whose
+		// story is over.
 		return t, nil
 	}
 	at := h.End * 2 / 5
@@ -31,6 +33,21 @@ func (r *request) followed(h *history) (*transaction, error) {
 		}
 	}
 	return h.mostAffected(at), nil
+}
+
+// lastEvent returns the end of the story, which goes on after all know the outcome.
+func (t *transaction) lastEvent() time.Duration {
+	last := t.life().To
+	for _, step := range tell(t).Steps {
+		last = max(last, step.At)
+	}
+	for _, m := range t.messages { // The story omits an acknowledgement that a fault has delayed or lost.
+		last = max(last, m.Begin)
+		if m.End != replay.Never {
+			last = max(last, m.End)
+		}
+	}
+	return last
 }
 
 // mostAffected returns the transaction that a fault at the given time keeps in doubt for longest. If there is none, it

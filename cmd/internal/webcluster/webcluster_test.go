@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/testutil/suite"
 	_ "interleave/internal/testutil/tuned"
 	_ "interleave/txnproto/protocols"
 )
@@ -190,5 +191,25 @@ func BenchmarkClick(b *testing.B) {
 	request := `{"method": "cluster.show", "params": {"link": "` + v.Link + `", "edit": {"action": "add", "kind": "crash", "node": 2, "at": 1000000000}}}`
 	for b.Loop() {
 		b.ReportMetric(float64(len(webapi.Serve(b.Context(), Methods(), request, func(float64) {}))), "bytes")
+	}
+}
+
+func TestFaultAtAnyEventKeepsTheTransaction(t *testing.T) {
+	v := mustShow(t, "scenario=commit&duration=1s", nil)
+	for i, step := range v.Story.Steps {
+		for node := range v.Nodes {
+			for k, kind := range []string{"crash", "partition", "pause"} {
+				isLate := i >= len(v.Story.Steps)-3 && kind == "crash" && node == 1
+				if !isLate && !suite.Samples(t, 13, i, node, k) {
+					continue
+				}
+				if edited := mustShow(t, v.Link, &Edit{Action: addFault, Kind: kind, Node: node, At: step.At}); edited.Story.Txn != v.Story.Txn {
+					t.Errorf("%s of node %d at event %d of T%d: %s", kind, node, i+1, v.Story.Txn, textOf(edited.Answer))
+				}
+			}
+		}
+	}
+	if later := mustShow(t, v.Link, &Edit{Action: addFault, Kind: "crash", At: 900 * time.Millisecond}); later.Story.Txn == v.Story.Txn {
+		t.Errorf("a fault long after T%d does not lead to a transaction that it strikes", v.Story.Txn)
 	}
 }
