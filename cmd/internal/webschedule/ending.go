@@ -17,6 +17,9 @@ type ending struct {
 	txns              int
 	committed, waited []string
 	aborted, causes   []string // without repetitions
+	rolledBack        []string // by themselves
+	unrecoverable     []string // committed, although a cascading rollback has reached them
+	active            []string // at the end
 	stuck             bool     // a deadlock remains
 	// fails is set for SQL, where an error need not abort a transaction.
 	fails bool
@@ -30,6 +33,10 @@ func endingOf(steps []trace.Step, stuck bool) ending {
 		name := s.Txn.String()
 		txns = appendNew(txns, name)
 		switch {
+		case s.Decision == trace.RolledBack:
+			e.rolledBack = appendNew(e.rolledBack, name)
+		case s.Decision == trace.Unrecoverable:
+			e.unrecoverable = appendNew(e.unrecoverable, name)
 		case s.Decision == trace.Committed, s.Finishes:
 			e.committed = appendNew(e.committed, name)
 		case s.Decision == trace.Blocked && !s.Reason.OnlyWounds():
@@ -39,6 +46,9 @@ func endingOf(steps []trace.Step, stuck bool) ending {
 		}
 	}
 	e.txns = len(txns)
+	e.active = slices.DeleteFunc(txns, func(name string) bool {
+		return slices.Contains(slices.Concat(e.committed, e.aborted, e.rolledBack), name)
+	})
 	return e
 }
 
@@ -85,6 +95,8 @@ func (e ending) headline() string {
 	switch {
 	case e.stuck:
 		return "A deadlock remains"
+	case e.unrecoverable != nil:
+		return clause(e.unrecoverable, "commit") + " too early to be rolled back"
 	case e.aborted != nil && allCommit:
 		return clause(e.aborted, verb) + ", then " + e.commits()
 	case len(e.causes) == 1 && e.causes[0] == "deadlock":
@@ -95,8 +107,12 @@ func (e ending) headline() string {
 		return clause(e.aborted, verb)
 	case e.waited != nil && allCommit:
 		return clause(e.waited, "wait") + ", " + e.commits()
+	case e.waited != nil && e.rolledBack != nil:
+		return clause(e.waited, "wait") + ", " + clause(e.rolledBack, "roll") + " back"
 	case e.waited != nil:
 		return clause(e.waited, "wait")
+	case e.rolledBack != nil:
+		return clause(e.rolledBack, "roll") + " back, and nothing waits"
 	default:
 		return "Nothing waits or " + verb + "s"
 	}
@@ -114,6 +130,21 @@ func (e ending) commits() string {
 	default:
 		return clause(e.committed, "commit")
 	}
+}
+
+// needsImplicitCommits reports whether the steps end before the run that was checked, as those of a textbook's rules do.
+func (e ending) needsImplicitCommits() bool { return len(e.active) > 0 && !e.stuck }
+
+// summary says who commits, and which values remain.
+func (e ending) summary(values string) string {
+	text := prose.Capitalized(e.commits())
+	if e.needsImplicitCommits() {
+		text = clause(e.active, "remain") + " active. The check adds implicit commits"
+	}
+	if values != "" {
+		text += ", leaving " + values
+	}
+	return text + ". "
 }
 
 // clause makes a regular verb agree with its subjects: "T1 waits", "T1 and T2 wait" or "5 transactions wait".
@@ -153,12 +184,12 @@ func (i isolation) phrase() Phrase {
 func (r *Run) conclude(protocol string, e ending, values string, i isolation) {
 	r.outcome = Outcome{Headline: e.headline(), Values: values, Isolation: i.phrase()}
 	v := Verdict{Caption: "Under " + protocolName(protocol), Headline: Phrase{Text: e.headline()}}
-	summary := prose.Capitalized(e.commits()) + ". "
-	if values != "" {
-		summary = prose.Capitalized(e.commits()) + ", leaving " + values + ". "
+	summary, subject := e.summary(values), "This run is "
+	if e.needsImplicitCommits() {
+		subject = "The run is then "
 	}
 	if i.serializable {
-		v.Detail = []Phrase{{Text: summary + "This run is "}, i.phrase(), {Text: "."}}
+		v.Detail = []Phrase{{Text: summary + subject}, i.phrase(), {Text: "."}}
 	} else {
 		v.Headline = Phrase{strings.TrimSuffix("Not serializable: "+strings.Join(i.anomalies, ", "), ": "), Bad}
 		v.Detail = []Phrase{{Text: summary}, i.permission()}

@@ -3,9 +3,12 @@ package webschedule
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // randomText interleaves three transactions, whose operations are drawn from forms.
@@ -25,7 +28,7 @@ func randomText(r *rand.Rand, forms []string) string {
 // Whatever a protocol decides, every operation has a step, and every step can be drawn and linked to.
 func TestRandomInputs(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	for i := range 8 {
+	for i := range suite.Choose(t, 8, 200) {
 		forms := []string{"r%d(%c)", "w%d(%c)", "w%d(%c=1)", "u%d(%c)", "i%d(%c)", "d%d(%c)", "r%d[a..%c]"}
 		if i%2 == 1 {
 			forms = []string{"sl%d(%c)", "xl%d(%c)", "r%d(%c)", "unlock%d(%c)"}
@@ -47,8 +50,12 @@ func TestRandomInputs(t *testing.T) {
 }
 
 func checkSteps(run Run, ops int) error {
-	ids := map[string]bool{}
+	ids, reached := map[string]bool{}, 0
 	for _, s := range run.Steps {
+		if s.Number > reached+1 && reached < ops {
+			return fmt.Errorf("step %d follows step %d", s.Number, reached)
+		}
+		reached = max(reached, s.Number)
 		if ids[s.ID] || s.Lane < 0 || s.Outcome == "" || strings.Contains(s.Sentence, "  ") || strings.Contains(s.Sentence, "<nil>") {
 			return fmt.Errorf("malformed step %+v", s)
 		}
@@ -60,6 +67,30 @@ func checkSteps(run Run, ops int) error {
 	for number := 1; number <= ops; number++ {
 		if !ids[fmt.Sprint(number)] {
 			return fmt.Errorf("operation %d has no step", number)
+		}
+	}
+	return checkVerdicts(run)
+}
+
+var soleCommit = regexp.MustCompile(`(T\d) commits`)
+
+// checkVerdicts compares what the verdicts say with the steps.
+func checkVerdicts(run Run) error {
+	for _, v := range run.Verdicts {
+		text := v.Headline.Text
+		for _, p := range v.Detail {
+			text += " " + p.Text
+		}
+		isEventful := slices.ContainsFunc(run.Steps, func(s Step) bool {
+			return s.Outcome == "aborted" || s.Outcome == "rolled back" || strings.HasPrefix(s.Outcome, "waits")
+		})
+		if isEventful && strings.Contains(text, "Nothing waits") {
+			return fmt.Errorf("the steps contradict %q", text)
+		}
+		for _, m := range soleCommit.FindAllStringSubmatch(text, -1) {
+			if !slices.ContainsFunc(run.Steps, func(s Step) bool { return s.Outcome == "committed" && run.Lanes[s.Lane].Name == m[1] }) {
+				return fmt.Errorf("no step supports %q", text)
+			}
 		}
 	}
 	return nil

@@ -93,7 +93,9 @@ func (in *scheduleInput) runs(book *textbook.Result, simulated *stepwise.Result)
 	}
 	theirs := in.textbookRun(book)
 	if simulated.Textbook == nil {
-		theirs.Verdicts, theirs.outcome, theirs.Notes = ours.Verdicts, ours.outcome, append(theirs.Notes, ours.Notes...)
+		// The verdict describes the steps that are shown. Only the check of the history is the simulator's.
+		theirs.Verdicts, theirs.Notes = nil, append(theirs.Notes, ours.Notes...)
+		theirs.conclude(simulated.Protocol, endingOf(book.Trace, book.Stuck), tracefmt.FinalText(simulated.Final), isolationOf(simulated))
 		return []Run{theirs}
 	}
 	theirs.Name, ours.Name = "Textbook", "Simulator"
@@ -134,17 +136,21 @@ func textbookTimestamps(book *textbook.Result) (all []schedule.Timestamp) {
 
 func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	run := traceRun{
-		steps: withUnreached(r.Trace, in.parsed.Schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), explained: explanationTitle(r.Protocol),
+		steps: withSkipped(r.Trace, in.parsed.Schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), explained: explanationTitle(r.Protocol),
 	}.convert()
-	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
-	for _, name := range r.AnomalyNames {
-		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
-	}
-	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), tracefmt.FinalText(r.Final), check)
+	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), tracefmt.FinalText(r.Final), isolationOf(r))
 	if run.Notes = r.Notes; r.Server != "" {
 		run.Notes = append(run.Notes, r.Server+".")
 	}
 	return run
+}
+
+func isolationOf(r *stepwise.Result) isolation {
+	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
+	for _, name := range r.AnomalyNames {
+		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
+	}
+	return check
 }
 
 // textbookName tells a non-repeatable read of one item from read skew across two. The history checker has one name for
@@ -161,28 +167,35 @@ func textbookName(anomaly string, executed *schedule.Classification) string {
 	return anomaly
 }
 
-// withUnreached adds a step for each operation that a run has not reached, because the simulator's trace omits those.
-func withUnreached(steps []trace.Step, ops []schedule.Op) []trace.Step {
+// withSkipped adds a step for each operation that does not run in its turn, because the simulator's trace omits those.
+func withSkipped(steps []trace.Step, ops []schedule.Op) []trace.Step {
 	steps = slices.Clone(steps)
 	for i, op := range ops {
-		number, last := i+1, -1 // last is the transaction's last step
-		for j := range steps {
-			if steps[j].Txn == op.Txn {
-				last = j
+		number, turn := i+1, 0
+		var previous trace.Decision // of the transaction
+		for ; turn < len(steps) && steps[turn].Number < number; turn++ {
+			if steps[turn].Txn == op.Txn {
+				previous = steps[turn].Decision
 			}
 		}
-		if last < 0 || slices.ContainsFunc(steps, func(s trace.Step) bool { return s.Txn == op.Txn && s.Number >= number }) {
+		if previous == "" || turn < len(steps) && steps[turn].Number == number {
 			continue
 		}
-		decision := trace.NotRun
-		if d := steps[last].Decision; d == trace.Blocked || d == trace.Deferred {
-			decision = trace.Deferred
+		later := slices.IndexFunc(steps, func(s trace.Step) bool { return s.Txn == op.Txn && s.Number >= number })
+		runsLater := later >= 0 && steps[later].Number == number
+		decision := trace.Deferred
+		switch {
+		case previous == trace.Aborted, previous == trace.NotRun:
+			decision = trace.NotRun
+		case runsLater:
+			steps[later].Resumed = true
+		case previous == trace.Blocked, previous == trace.Deferred:
+		case later >= 0: // The operation needs no step.
+			continue
+		default:
+			decision = trace.NotRun
 		}
-		at := last + 1
-		for at < len(steps) && steps[at].Number < number {
-			at++
-		}
-		steps = slices.Insert(steps, at, trace.Step{Number: number, Txn: op.Txn, Attempt: 1, Op: trace.OpOf(op), Decision: decision, State: steps[at-1].State})
+		steps = slices.Insert(steps, turn, trace.Step{Number: number, Txn: op.Txn, Attempt: 1, Op: trace.OpOf(op), Decision: decision, State: steps[turn-1].State})
 	}
 	return steps
 }

@@ -62,7 +62,7 @@ func tableText(t Table) string {
 func TestExamplesShowWhatTheyAreNamedFor(t *testing.T) {
 	want := map[string]string{
 		"Lost update":         "Not serializable | Lost update, dirty write | T2 aborts in a deadlock",
-		"Dirty read":          "Serializable, not recoverable | Dirty read of an undone write | T2 waits",
+		"Dirty read":          "Serializable, not recoverable | Dirty read of an undone write | T2 waits, T1 rolls back",
 		"Non-repeatable read": "Not serializable | Non-repeatable read | Not serializable: non-repeatable read",
 		"Write skew":          "Not serializable | Write skew | Not serializable: write skew",
 		"Phantom":             "Not serializable | Phantom | Not serializable: phantom",
@@ -347,5 +347,30 @@ func TestWaitsForGraphRevealsNoLaterWait(t *testing.T) {
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: the graphs have %v nodes, want %v", c.request.Protocol, got, c.want)
 		}
+	}
+}
+
+func TestVerdictAgreesWithTheSteps(t *testing.T) {
+	for _, c := range []struct{ text, protocol, headline, detail string }{
+		{"x=100; w1(x=0) r2(x) a1 c2", "to", "T1 rolls back, and nothing waits", "The scheduler "},
+		{"x=100; w1(x=0) r2(x) a1 c2", "2pl", "T2 waits, T1 rolls back", "T2 commits, leaving x=100. "},
+		{"r1(Y) r2(X) w1(X) w2(Y)", "to", "T1 aborts: write too late", "T2 remains active. The check adds implicit commits. "},
+	} {
+		v := mustRespond(t, Request{Text: c.text, Protocol: c.protocol}).Runs[0].Verdicts[0]
+		if v.Headline.Text != c.headline || !strings.HasPrefix(v.Detail[0].Text, c.detail) {
+			t.Errorf("%+v: got %+v", c, v)
+		}
+	}
+}
+
+func TestOperationOfAWaitingTransactionIsDeferred(t *testing.T) {
+	var got []string
+	for _, s := range mustRespond(t, Request{Text: "r1(A) r2(B) r3(C) w1(B) w2(C) w3(A) c1 c2 c3", Protocol: "2pl"}).Runs[0].Steps {
+		if s.Number == 7 {
+			got = append(got, s.ID+" "+s.Outcome+" "+s.Again)
+		}
+	}
+	if want := []string{"7 deferred ", "8.2 committed resumed"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

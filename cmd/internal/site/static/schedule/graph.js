@@ -56,6 +56,15 @@ function towards(from, to, distance, turn = 0) {
 }
 
 /**
+ * Returns the point of a quadratic Bézier curve at a parameter from 0 to 1.
+ * @type {(start: Point, control: Point, end: Point, t: number) => Point}
+ */
+function onCurve(start, control, end, t) {
+	const at = (/** @type {'x' | 'y'} */ axis) => (1 - t) ** 2 * start[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * end[axis]
+	return {x: at('x'), y: at('y')}
+}
+
+/**
  * An edge bends to its left, so that it stays apart from the opposite edge.
  * @param {Edge} edge
  * @param {Point[]} points
@@ -67,7 +76,8 @@ function arrow(edge, points, isLabelled) {
 	const control = towards(middle, to, bend, -Math.PI / 2)
 	const start = towards(from, control, radius + 2), end = towards(to, control, radius + 3)
 	const barbs = [0.5, -0.5].map(turn => towards(end, control, 9, turn))
-	const label = towards(middle, to, bend * 0.6 + 13, -Math.PI / 2)
+	// Beside its edge, a label could seem to belong to a third node's. It keeps off the middle, where edges cross.
+	const label = points.length === 2 ? towards(middle, to, bend * 0.6 + 13, -Math.PI / 2) : onCurve(start, control, end, 0.35)
 	const xy = (/** @type {Point} */ p) => `${p.x.toFixed(1)} ${p.y.toFixed(1)}`
 	return h('g', {key: `${edge.from} ${edge.to}`, class: `edge ${edge.tone}`},
 		h('title', {}, edge.description),
