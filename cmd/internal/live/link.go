@@ -231,6 +231,27 @@ func (l Link) Verdict(results []*reports.Result) Sameness {
 	}
 }
 
+// Difference says why results differ from those that the link was made from, or returns "" if they do not.
+func (l Link) Difference(results []*reports.Result) string {
+	const differ = "The results differ from the original: the link "
+	var files []string
+	for reference := range strings.SplitSeq(weblink.Value(l.settingFields(), "protocol"), ",") {
+		if f := protofile.Find(reference); f != nil {
+			files = append(files, f.Base())
+		}
+	}
+	switch verdict := l.Verdict(results); {
+	case verdict == OtherVersion:
+		return differ + "is from Interleave " + l.Version + ", and this is " + sim.Version + "."
+	case verdict != Different:
+		return ""
+	case files != nil:
+		return differ + "is probably from older code in " + strings.Join(files, " or ") + "."
+	default:
+		return differ + "was edited, or comes from another build of this version."
+	}
+}
+
 // Sameness is how a comparison stands to the one in a link.
 type Sameness string
 

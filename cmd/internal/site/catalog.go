@@ -28,6 +28,8 @@ type catalog struct {
 	Build string `json:"build"`
 	// Files are the protocols that simulate serve has loaded from files. Their edits change the Build.
 	Files []string `json:"files,omitempty"`
+	// Code has the name of each of the Files with the hash of its code.
+	Code []string `json:"code,omitempty"`
 	// Links has, by view, what it opens with in place of its default, so that it shows those protocols.
 	Links map[string]string `json:"links,omitempty"`
 }
@@ -45,6 +47,7 @@ func nativeCatalog(host string) *catalog {
 	}
 	for _, f := range protofile.Loaded() {
 		c.Files = append(c.Files, f.Name)
+		c.Code = append(c.Code, protofile.WithHashes(f.Name))
 	}
 	if c.Files != nil {
 		first := weblink.Format([]weblink.Field{{Name: "protocol", Value: c.Files[0]}})

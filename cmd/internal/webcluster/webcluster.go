@@ -11,12 +11,10 @@ import (
 	"context"
 	"fmt"
 
-	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
 	"interleave/reports"
 	"interleave/reports/render/label"
-	"interleave/sim"
 	"interleave/txnproto"
 )
 
@@ -129,12 +127,8 @@ func storyTitle(t *transaction, commit string) string {
 }
 
 func (r *request) warnings(h *history) (all []string) {
-	switch r.link.Verdict([]*reports.Result{h.result}) {
-	case live.OtherVersion:
-		all = append(all, fmt.Sprintf("This run differs from the original: the link is from Interleave %s, and this is %s.", r.link.Version, sim.Version))
-	case live.Different:
-		all = append(all, "This run differs from the original: the link was edited, or comes from another build of this version.")
-	default:
+	if difference := r.link.Difference([]*reports.Result{h.result}); difference != "" {
+		all = append(all, difference)
 	}
 	if h.result.Verdict.Failed() {
 		all = append(all, "The run failed its checks: "+webtext.Browser.Render(label.Failure(h.result)))

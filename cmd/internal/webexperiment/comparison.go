@@ -55,7 +55,11 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		v.Pages = append(v.Pages, p)
 	}
 	for i := range maps {
-		v.Maps = append(v.Maps, newMap(&maps[i], panels, timelines))
+		m := newMap(&maps[i], panels, timelines)
+		if m.Tables = v.Answer.Tables; i > 0 { // The first map is that of the answer.
+			m.Tables = summary.BesideMap(arranged, maps[i].Cells[0].Standing.Variants[0].By)
+		}
+		v.Maps = append(v.Maps, m)
 	}
 	v.AddResults(results)
 	v.Notes, v.MoreNotes = label.CapitalsIn(results, v.Notes...), label.CapitalsIn(results, v.MoreNotes...)

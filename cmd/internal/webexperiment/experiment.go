@@ -16,7 +16,6 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/render/prose"
-	"interleave/sim"
 	"interleave/sim/pool"
 	"interleave/sim/pool/loadsearch"
 	"interleave/sim/pool/store"
@@ -263,10 +262,8 @@ func (e *experiment) reproduction() *remark {
 	switch e.opened.Verdict(e.digests) {
 	case live.Same:
 		return &remark{"The results match the link exactly.", toneGood}
-	case live.OtherVersion:
-		return &remark{"The results differ from the original: the link is from version " + e.opened.Version + ", and this is " + sim.Version + ".", toneBad}
-	case live.Different:
-		return &remark{"The results differ from the original: the link was edited, or comes from another build of this version.", toneBad}
+	case live.OtherVersion, live.Different:
+		return &remark{e.opened.Difference(e.digests), toneBad}
 	default:
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/render/answer"
 	"interleave/reports/render/charts"
 )
 
@@ -17,6 +18,8 @@ type winnerMap struct {
 	Sentence string    `json:"sentence"`
 	Chart    chart     `json:"chart"`
 	Cells    []mapCell `json:"cells"`
+	// Tables stand beside the map in place of those of the answer, and have the values of its metric.
+	Tables []answer.Table `json:"tables"`
 }
 
 // mapCell is a configuration. Its position and size are fractions of the picture's.
@@ -62,7 +65,7 @@ func newMap(m *charts.Map, panels []panel, timelines *timelineLinks) winnerMap {
 			}
 		}
 		if cell.Timelines == "" { // The protocols have different settings, so Watch can show only one.
-			cell.Timelines = timelines.ofRun(c.Standing.Contenders()[0].Runs[0])
+			cell.Timelines = timelines.ofOne(slices.Concat(c.Standing.Contenders()[0].Runs, runsOfVariants(c.Standing.Variants)))
 		}
 		out.Cells = append(out.Cells, cell)
 	}

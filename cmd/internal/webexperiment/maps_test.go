@@ -58,3 +58,16 @@ func TestMetricOfALinkSelectsItsMap(t *testing.T) {
 		t.Errorf("got the link %s and the command %s", s.Link, s.Command)
 	}
 }
+
+func TestTableBesideAMapHasItsMetric(t *testing.T) {
+	results := fake.Map("t=2", "2t=")
+	for _, m := range comparisonView(results, nil, &timelineLinks{listed: true}, charts.New(overview.New(results)).Maps()...).Maps {
+		table := m.Tables[0]
+		if !strings.HasPrefix(strings.ToLower(table.Title), strings.ToLower(m.Metric)) {
+			t.Errorf("the table beside the map of %s is titled %q", m.Metric, table.Title)
+		}
+		if lines, value := strings.Join(m.Cells[0].Lines, " "), table.Rows[0].Cells[1].Text; m.Name == "p99" && !strings.HasSuffix(value, "s") {
+			t.Errorf("the table has %q beside %s", value, lines)
+		}
+	}
+}

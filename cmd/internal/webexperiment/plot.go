@@ -144,7 +144,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 		out.Interval = caveattext.Mark(caveat.Failed)
 	}
 	if p.timelines.bySeries(c) {
-		out.Timelines = p.timelines.ofRun(runs[0])
+		out.Timelines = p.timelines.ofOne(runs)
 	}
 	return out
 }

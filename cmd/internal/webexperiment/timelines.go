@@ -16,7 +16,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// timelineLinks makes the links to Watch for the runs of a sweep. They show the first seed.
+// timelineLinks makes the links to Watch for the runs of a sweep. They show the first seed, unless another has failed.
 type timelineLinks struct {
 	settings []weblink.Field // of the sweep
 	runs     []spec.Run
@@ -66,11 +66,24 @@ func (l *timelineLinks) ofConfiguration(c *rank.Configuration) string {
 	for _, v := range c.Variants {
 		runs = append(runs, &l.runs[l.index[runset.RequestedCommand(v.Runs[0])]])
 	}
-	return weblink.Format(l.narrow(runs))
+	return weblink.Format(l.narrow(runs, worthWatching(runsOfVariants(c.Variants))))
 }
 
-// ofRun returns "" if no link can describe the run.
-func (l *timelineLinks) ofRun(r *reports.Result) string {
+func runsOfVariants(variants []rank.Variant) (all []*reports.Result) {
+	for _, v := range variants {
+		all = append(all, v.Runs...)
+	}
+	return all
+}
+
+// worthWatching returns the first run that has failed, or else the first.
+func worthWatching(runs []*reports.Result) *reports.Result {
+	return runs[max(slices.IndexFunc(runs, func(r *reports.Result) bool { return r.Verdict.Failed() }), 0)]
+}
+
+// ofOne links to one of the runs. It returns "" if no link can describe that.
+func (l *timelineLinks) ofOne(runs []*reports.Result) string {
+	r := worthWatching(runs)
 	i := l.index[runset.RequestedCommand(r)]
 	switch {
 	case l.listed && r.Peak != nil:
@@ -78,14 +91,15 @@ func (l *timelineLinks) ofRun(r *reports.Result) string {
 	case l.listed:
 		return weblink.Format(with(l.settings, "point", strconv.Itoa(i)))
 	case r.Peak != nil:
-		return weblink.Format(with(with(l.narrow([]*spec.Run{&l.runs[i]}), "subject-to"), "clients", runset.Clients(r)))
+		return weblink.Format(with(with(l.narrow([]*spec.Run{&l.runs[i]}, r), "subject-to"), "clients", runset.Clients(r)))
 	default:
-		return weblink.Format(l.narrow([]*spec.Run{&l.runs[i]}))
+		return weblink.Format(l.narrow([]*spec.Run{&l.runs[i]}, r))
 	}
 }
 
-// narrow returns the settings of the sweep, with a single value for each swept one on which the runs agree.
-func (l *timelineLinks) narrow(runs []*spec.Run) []weblink.Field {
+// narrow returns the settings of the sweep, with a single value for each swept one on which the runs agree, and the
+// seed of the given result.
+func (l *timelineLinks) narrow(runs []*spec.Run, seeded *reports.Result) []weblink.Field {
 	fields := l.settings
 	for _, name := range l.swept {
 		var values []string
@@ -96,7 +110,7 @@ func (l *timelineLinks) narrow(runs []*spec.Run) []weblink.Field {
 		}
 		switch {
 		case name == "seed":
-			fields = with(fields, name, l.runs[0].Get(name))
+			fields = with(fields, name, seeded.Settings().Seed.String())
 		case len(values) <= 1:
 			fields = with(fields, name, strings.Split(strings.Join(values, ""), "\n")...) // A parameter has a line of its own.
 		}

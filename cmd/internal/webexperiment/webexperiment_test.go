@@ -290,7 +290,7 @@ func TestReproduction(t *testing.T) {
 	for opened, want := range map[string]string{
 		made.Link:                         "match the link",
 		made.Link + "&clients=3":          "was edited",
-		link + "&version=0.4.0&digest=00": "from version 0.4.0",
+		link + "&version=0.4.0&digest=00": "from Interleave 0.4.0",
 	} {
 		if _, _, last := run(t, opened); !strings.Contains(last.Reproduction.Text, want) {
 			t.Errorf("%s: got %q, want %q", opened, last.Reproduction.Text, want)
@@ -381,6 +381,28 @@ func TestLinkOfASearchKeepsAFixedDefault(t *testing.T) {
 		c.experiment.stop()
 		if strings.Contains(s.Link, "backoff-max") != want {
 			t.Errorf("the link is %s", s.Link)
+		}
+	}
+}
+
+func TestTimelinesShowTheFailedSeed(t *testing.T) {
+	for _, seeds := range []string{"1..3", "auto"} {
+		address := "protocol=2pl,occ&distribution=uniform&replication=none&shards=1&requests=50&warmup=10ms&seed=" + seeds
+		link, _ := live.ParseLink(address)
+		s, runs, err := link.Open()
+		if err != nil {
+			t.Fatal(err)
+		}
+		results := inPool(t, address)
+		at := slices.IndexFunc(results, func(r *reports.Result) bool { return r.Protocol() == "occ" && r.Settings().Seed == 2 })
+		results[at].Verdict = result.VerdictIsolation
+		links := newTimelineLinks(s, runs)
+		links.record(results)
+		conf := &arrange(results).Configurations[0]
+		for _, link := range []string{links.ofConfiguration(conf), links.ofOne(runsOfVariants(conf.Variants))} {
+			if shown := runsOf(t, link); !slices.ContainsFunc(shown, func(r spec.Run) bool { return r.Protocol == "occ" && r.Get("seed") == "2" }) {
+				t.Errorf("seeds %s: %s lacks the failed run", seeds, link)
+			}
 		}
 	}
 }

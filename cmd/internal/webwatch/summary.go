@@ -96,10 +96,8 @@ func describeProvenance(link live.Link, results []*result.Result) (text string, 
 	switch link.Verdict(results) {
 	case live.Same:
 		return "Reproduced exactly on your computer by Interleave " + sim.Version + ".", false
-	case live.OtherVersion:
-		return "The results differ from the original: the link is from Interleave " + link.Version + ", and this is " + sim.Version + ".", true
-	case live.Different:
-		return "The results differ from the original: the link was edited, or comes from another build of this version.", true
+	case live.OtherVersion, live.Different:
+		return link.Difference(results), true
 	default:
 		return "Simulated by Interleave " + sim.Version + ".", false
 	}

@@ -40,9 +40,8 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	}
 	if a.Mapped = hasMap(t.Comparison); !a.Mapped {
 		a.Tables = []answer.Table{t.table()}
-	} else if values := *t; !t.isGrid() { // Those of a small sweep fit beside its map, which has the other main metrics.
-		values.others = t.others[len(otherMetrics(t.Comparison)):]
-		a.Tables = []answer.Table{values.table()}
+	} else {
+		a.Tables = t.besideMap()
 	}
 	if phases := rankPhases(c); phases != nil {
 		a.Sentence = strings.TrimSpace(a.Sentence + " " + phases.sentence())
@@ -59,6 +58,22 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	a.Sentence = label.CapitalsIn(v.Results, a.Sentence)[0]
 	a.Critical, a.Caveats = label.CapitalsIn(v.Results, a.Critical...), label.CapitalsIn(v.Results, a.Caveats...)
 	return a
+}
+
+// BesideMap returns the tables that Answer would have beside the map of another metric.
+func BesideMap(v *rank.View, by rank.By) []answer.Table {
+	under := *v
+	under.Comparison = v.Under(by)
+	return newPageTable(newScreen(under.Comparison, prose.Printer{Width: layout.ScreenWidth}), &under).besideMap()
+}
+
+// besideMap returns the values of a sweep that is small enough. The other main metrics have their own maps.
+func (t pageTable) besideMap() []answer.Table {
+	if t.isGrid() {
+		return nil
+	}
+	t.others = t.others[len(otherMetrics(t.Comparison)):]
+	return []answer.Table{t.table()}
 }
 
 // Facts returns those of Answer alone, for a caption.

@@ -254,4 +254,5 @@ export interface WinnerMap {
 	sentence: string
 	chart: Chart
 	cells: Array<MapCell>
+	tables: Array<Table>
 }

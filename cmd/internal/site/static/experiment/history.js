@@ -1,13 +1,20 @@
 // The list of finished experiments. It has only their links, because the runner finds their runs among the saved results.
 
+import {catalog} from '../lib/catalog.js'
 import {icon} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {Memo} from '../lib/session.js'
 import {menu} from './menu.js'
 
-/** @typedef {{link: string, heading: string, command: string}} Entry */
+/** @typedef {{link: string, heading: string, command: string, code?: string}} Entry */
 
 const maxEntries = 50
+
+/**
+ * Identifies the code that a command would run now: the release, and the protocols in files that it names.
+ * @param {string} command
+ */
+const codeOf = command => [catalog.version, ...(catalog.code ?? []).filter(code => command.includes(code.split('@')[0]))].join()
 
 export class History {
 	/** @type {Memo<Entry[]>} */
@@ -26,7 +33,7 @@ export class History {
 	 */
 	add(link, {view, command}) {
 		const entries = this.#saved.get() ?? this.#entries // Another tab may have added some.
-		const entry = {link: String(link), heading: view.answer.Sentence.replaceAll('`', ''), command}
+		const entry = {link: String(link), heading: view.answer.Sentence.replaceAll('`', ''), command, code: codeOf(command)}
 		const index = entries.findIndex(other => other.command === command)
 		this.#set(index < 0 ? [entry, ...entries].slice(0, maxEntries) : entries.with(index, entry))
 	}
@@ -44,7 +51,8 @@ export class History {
 			this.#onChange()
 		}
 		return menu({label: ['History', icon('down')], class: 'button history', disabled: this.#entries.length === 0}, [
-			this.#entries.map(({link, heading, command}) => h('a', {href: `#${link}`, 'aria-current': command === shown}, heading, h('small', {}, command))),
+			this.#entries.map(({link, heading, command, code}) => h('a', {href: `#${link}`, 'aria-current': command === shown},
+				code !== codeOf(command) && h('b', {}, 'From older code: '), heading, h('small', {}, command))),
 			h('button', {type: 'button', onclick: clear}, 'Clear the history'),
 		])
 	}

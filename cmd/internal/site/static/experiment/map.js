@@ -14,13 +14,14 @@ import {percent} from './series.js'
  * @param {{onMetric: (index: number) => void, onCell: (cell: MapCell) => void, saveMenu: Child}} actions
  */
 export function winnerMap(maps, {metric, page, point}, {onMetric, onCell, saveMenu}) {
-	const {chart, cells, sentence} = maps[metric]
+	const {chart, cells, sentence, tables} = maps[metric]
 	const chosen = cells.find(cell => cell.page === page && cell.point === point)
 	const button = (/** @type {MapCell} */ cell) => h('input', {
 		type: 'radio', name: 'map-cell', checked: cell === chosen, title: cell.lines.join('\n'), 'aria-label': cell.lines[0], onchange: () => onCell(cell),
 		style: `left: ${percent(cell.left)}; top: ${percent(cell.top)}; width: ${percent(cell.width)}; height: ${percent(cell.height)}`,
 	})
 	return {
+		tables,
 		picture: h('section', {class: 'map'},
 			h('div', {class: 'segments', role: 'group', 'aria-label': 'Metric of the map'},
 				maps.map((map, i) => h('button', {type: 'button', 'aria-pressed': i === metric, onclick: () => onMetric(i)}, map.metric))),

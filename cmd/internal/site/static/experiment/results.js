@@ -185,7 +185,7 @@ const facts = ({view, reproduction}) => h('p', {class: 'facts note'},
  */
 function answer(view, map) {
 	const {Tables, Caveats} = view.answer
-	const tables = Tables.map(t => t.Rows.length > 0 && table(t, view))
+	const tables = (map?.tables ?? Tables).map(t => t.Rows.length > 0 && table(t, view))
 	// With a pixel of width for each character, the caveats are about as high as a table.
 	const caveats = Caveats.length > 0 && h('div', {class: 'caveats', style: `flex-basis: ${Caveats.join('').length}px`}, Caveats.map(paragraph))
 	return h('div', {class: 'card answer'}, map ? [map.picture, h('div', {class: 'beside'}, map.details, tables, caveats)] : [tables, caveats])

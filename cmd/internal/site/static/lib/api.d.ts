@@ -12,6 +12,7 @@ export interface Catalog {
 	nativeHost: string
 	build: string
 	files?: Array<string>
+	code?: Array<string>
 	links?: Record<string, string>
 }
 
