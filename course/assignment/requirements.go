@@ -5,7 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/goccy/go-yaml/ast"
+
 	"interleave/experiments/prototest"
+	"interleave/internal/base/input"
 )
 
 // Requirement is an Item in words, for a student who has yet to test anything.
@@ -29,15 +32,27 @@ func (a *Assignment) Requirements() (all []Requirement) {
 		case i <= len(a.Cases):
 			c := a.Cases[i-1]
 			r.Schedule, r.Text = strings.ReplaceAll(c.Schedule.String(), "\n", " "), strings.Join(c.written, ", ")
-		case a.Goal == nil:
-			r.Title, r.Text = "Its simulations pass their checks.", "They run once everything else passes."
 		default:
-			r.Title = "Its simulations meet the goal."
-			r.Text = fmt.Sprintf("Each needs %v. They run once everything else passes.", a.Goal)
+			r.Title, r.Text = "Its simulations pass their checks.", "They run once everything else passes"+a.settingsClause()+"."
+			if a.Goal != nil {
+				r.Title = fmt.Sprintf("Each simulation has %v.", a.Goal)
+			}
 		}
 		all = append(all, r)
 	}
 	return all
+}
+
+// settingsClause returns the settings of the simulations as the file gives them, after a comma.
+func (a *Assignment) settingsClause() string {
+	var settings []string
+	for _, entry := range a.run.(*ast.MappingNode).Values {
+		settings = append(settings, input.Printable(strings.Join(strings.Fields(entry.String()), " ")))
+	}
+	if settings == nil {
+		return ""
+	}
+	return ", with " + strings.Join(settings, ", ")
 }
 
 // BestCase is Items for a part of a test. It assumes that whatever can still pass does.

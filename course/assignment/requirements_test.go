@@ -8,14 +8,14 @@ import (
 )
 
 func TestRequirementsInWords(t *testing.T) {
-	a := parse(t, "shards: 1\nrequire: starvation\nschedules:\n- {schedule: w1(x) w2(x), expect: T1 or T2 aborts}\nrun: {}\ngoal: p99 < 1s\npoints: 9")
+	a := parse(t, "shards: 1\nrequire: starvation\nschedules:\n- {schedule: w1(x) w2(x), expect: T1 or T2 aborts}\nrun:\n  seed: 1..2 # few\n  ops: 5\ngoal: p99 < 1s\npoints: 9")
 	var got string
 	for _, r := range a.Requirements() {
-		got += fmt.Sprintln(r.Worth, r.Schedule, r.Text)
+		got += fmt.Sprintln(r.Worth, r.Title+r.Schedule, r.Text)
 	}
-	const want = `3  It passes all properties, at the isolation level serializable or a stronger one, on one shard. These may not be skipped: starvation.
+	const want = `3 The protocol is correct. It passes all properties, at the isolation level serializable or a stronger one, on one shard. These may not be skipped: starvation.
 3 w1(x) w2(x) T1 or T2 aborts
-3  Each needs p99 < 1s. They run once everything else passes.
+3 Each simulation has p99 < 1s. They run once everything else passes, with seed: 1..2, ops: 5.
 `
 	if got != want {
 		t.Errorf("got\n%s", got)

@@ -1,7 +1,6 @@
 """Runs the file of a protocol, and finds all the user's files that it reads."""
 
 from __future__ import annotations
-
 import __future__
 
 import functools
@@ -32,7 +31,9 @@ def has_packages(directory: str) -> bool:
 
 def compile_own(source: bytes, path: str) -> CodeType:
     """Compile a user's file. As in Python 3.14, no version then evaluates its annotations."""
-    return compile(source, path, "exec", __future__.annotations.compiler_flag, dont_inherit=True)
+    flags = __future__.annotations.compiler_flag
+    code: CodeType = compile(source, path, "exec", flags, dont_inherit=True)
+    return code
 
 
 class Loader:

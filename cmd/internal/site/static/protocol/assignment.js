@@ -73,7 +73,7 @@ export function assignmentDialog(text, check, {onEdit, onSave, onClose}) {
 	}
 	return dialog('Write an assignment', onClose,
 		h('p', {}, 'The manual explains the ', h('a', {href: 'manual/guides/assignments.html', target: '_blank'}, 'keys'),
-			'. Save it, and then share its link, which has none of your code. To grade the class, you need its file.'),
+			'. Save the assignment, and then share its link, which has none of your code. To grade the class, download its file.'),
 		h('textarea', {id: 'assignment-text', 'aria-label': 'The assignment, in YAML', rows: 20, value: text, spellcheck: 'false', oninput}),
 		taskStatus(check, 'Checking'),
 		h('div', {class: 'row'},

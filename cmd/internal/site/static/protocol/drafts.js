@@ -18,7 +18,7 @@ export function draftNotice(draft, fileName, onReplace) {
 			linkButton('Download it', () => download(fileName, draft.text)), ' before you leave.')
 	}
 	const {newest} = draft
-	const other = newest ?? draft.versions.find(({assignment}) => titleOf(assignment) === titleOf(draft.assignment))
+	const other = newest ?? draft.others.find(({assignment}) => titleOf(assignment) === titleOf(draft.assignment))
 	if (!other || other.text === draft.text || draft.offered !== undefined) return undefined
 	return h('p', {class: 'notice', role: 'status'},
 		newest ? 'Another tab has saved a newer draft. ' : 'You have a draft for another assignment with this title. ',
@@ -33,7 +33,8 @@ export function draftNotice(draft, fileName, onReplace) {
 export function draftsDialog(draft, onReplace, onClose) {
 	const row = (/** @type {Version} */ version) => {
 		const {name, assignment, time, text} = version, date = new Date(time).toLocaleString()
-		const title = `${/^class (\w+)\(Controller/m.exec(text)?.[1] ?? 'Draft'}, ${text.trimEnd().split('\n').length} lines`
+		const lines = text.trimEnd().split('\n').length
+		const title = `${/^class (\w+)\(Controller/m.exec(text)?.[1] ?? 'Draft'}, ${lines} ${lines === 1 ? 'line' : 'lines'}`
 		const remove = () => confirm(`Delete “${title}” of ${date} for good?`) && draft.delete(version)
 		return h('li', {key: name, class: 'row'},
 			linkButton(title, () => onReplace(text)),

@@ -37,6 +37,9 @@ const files = catalog.files ?? []
 /** @type {Memo<string>} the assignment that a link without fields returns to */
 const lastAssignment = new Memo('assignment', 'localStorage')
 
+/** @type {(assignment: string) => Memo<string>} the unsaved text of its dialog */
+const writtenFor = assignment => new Memo(`edit of ${assignment}`)
+
 /** @param {Link} link */
 const share = link => copy('Link', new URL(link.href, location.href).href)
 
@@ -57,7 +60,7 @@ class ProtocolView {
 	#page = new Task(() => this.#draw())
 	/** @type {Task<Assignment>} the check of the text in the assignment's dialog */
 	#check = new Task(() => this.#draw())
-	/** @type {string | undefined} that text, which survives if the dialog is closed */
+	/** @type {string | undefined} that text, until it is saved */
 	#written
 	/** @type {'comparison' | 'drafts' | 'assignment' | undefined} */
 	#dialog
@@ -87,7 +90,8 @@ class ProtocolView {
 		if (!this.#file) lastAssignment.set(assignment)
 		this.#draft.open(assignment)
 		this.#draft.offered = code === this.#draft.text ? undefined : code
-		this.#dialog = this.#written = undefined
+		this.#dialog = undefined
+		this.#written = writtenFor(assignment).get()
 		this.#tester.ownSchedule = link.get('schedule')
 		this.#tester.clear()
 		this.#page.set(shipped)
@@ -157,8 +161,9 @@ class ProtocolView {
 	async #saveAssignment(assignment) {
 		const code = this.#draft.text
 		if (!await this.#tester.describe(this.#check, assignment)) return
+		writtenFor(this.#assignment).set(undefined)
 		this.#setAssignment(assignment)
-		if (this.#draft.isStarter && code !== this.#draft.text) this.#replaceDraft(code)
+		if (!this.#draft.newest) this.#replaceDraft(code) // Even the starter keeps the assignment in the menu.
 	}
 
 	/** @param {'comparison' | 'drafts' | 'assignment'} [dialog] */
@@ -227,9 +232,11 @@ class ProtocolView {
 		if (this.#dialog === 'drafts') return draftsDialog(this.#draft, text => this.#replaceDraft(text), close)
 		if (this.#dialog === 'comparison') return comparisonDialog(tester.comparison, Boolean(tester.report?.passed) && !tester.isStale, close)
 		const text = this.#written ?? (this.#start.assignments.find(({name}) => name === this.#assignment)?.text || this.#assignment || template)
-		return this.#dialog && assignmentDialog(text, this.#check, {
-			onEdit: edited => { this.#written = edited }, onSave: () => this.#saveAssignment(this.#written ?? text), onClose: close,
-		})
+		const onEdit = (/** @type {string} */ edited) => {
+			this.#written = edited
+			writtenFor(this.#assignment).set(edited)
+		}
+		return this.#dialog && assignmentDialog(text, this.#check, {onEdit, onSave: () => this.#saveAssignment(text), onClose: close})
 	}
 
 	#toolbar() {
@@ -275,7 +282,7 @@ class ProtocolView {
 		const failure = tester.ownSchedule ? undefined : tester.failure
 		const choose = (/** @type {string} */ name) => {
 			this.#show(name, '')
-			this.#root.querySelector('.cause')?.scrollIntoView({block: 'nearest'})
+			if (requirements.length > 0) this.#root.querySelector('.cause')?.scrollIntoView()
 		}
 		const compare = () => {
 			this.#dialog = 'comparison'
@@ -295,9 +302,9 @@ class ProtocolView {
 			tester.startStatus
 				? h('p', {class: 'status running', role: 'status'}, tester.startStatus)
 				: this.#page.state !== 'failed' && taskStatus(tester.test, 'Testing'),
+			report?.problem && h('section', {class: isStale ? 'cause stale' : 'cause'}, h('h2', {}, 'Error'), h('pre', {}, report.problem)),
 			requirements.length > 0 && requirementList(requirements, report?.marks ?? [], {isStale, shown: failure?.name, onChoose: choose}),
 			report && h('div', {class: isStale ? 'report stale' : 'report', inert: isStale},
-				report.problem && h('section', {class: 'cause'}, h('h2', {}, 'Error'), h('pre', {}, report.problem)),
 				propertyList(report, tester.isQuick, failure, choose, requirements.map(({name}) => name)),
 				report.detail.map(text => h('p', {class: 'muted'}, text)),
 				cause(tester, choose),
