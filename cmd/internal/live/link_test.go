@@ -33,7 +33,10 @@ func TestLinkNamesItsView(t *testing.T) {
 	for address, want := range map[string]string{ // order: each is tried alone
 		"#view=watch":                     weblink.DefaultWatch,
 		"#view=watch&protocol=occ&tour=2": "protocol=occ",
-		"#view=experiment&protocol=occ":   "protocol=occ",
+		"#protocol=occ&prediction=1&start=protocol=to%26mpl&selected=1,7,30&paused=0.5":                      "protocol=occ",
+		"#command=run&protocol=occ&shown=protocol=to&page=2&cursor=3&listed=to,occ&varied=mpl&variables=all": "protocol=occ",
+		"#view=cluster&protocol=occ&at=1s&event=12":                                                          "protocol=occ",
+		"#view=experiment&protocol=occ":                                                                      "protocol=occ",
 	} {
 		if l, err := ParseLink(address); err != nil || l.String() != want {
 			t.Errorf("%s is read as %s (%v), want %s", address, l, err, want)

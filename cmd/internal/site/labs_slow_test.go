@@ -58,17 +58,17 @@ func TestLabs(t *testing.T) {
 	p.Wait(shows(".explanation", "The database aborts one"))
 	audit(t, p)
 
-	// In a new tab, the link restores the prediction and the case, but not the result. The browser remembers that the lab is
-	// done.
+	// In a new tab, a link without the field result restores the prediction and the case, but not the result. The browser
+	// remembers that the lab is done.
 	p.Click(".selector button:nth-child(2)")
 	var address string
 	p.Eval("location.href", &address)
-	if want := "#view=labs&lab=two-transfers&prediction=2&case=same+order"; !strings.HasSuffix(address, want) {
+	if want := "#view=labs&lab=two-transfers&prediction=2&result=shown&case=same+order"; !strings.HasSuffix(address, want) {
 		t.Errorf("the address is %s, want %s", address, want)
 	}
 	p.Eval("sessionStorage.clear()", nil)
 	p.Open("about:blank")
-	p.Open(address)
+	p.Open(strings.Replace(address, "&result=shown", "", 1))
 	p.Wait(shows(".answers label:has(:checked)", "Yes, after one waits"))
 	p.Wait(shows(".selector [aria-pressed=true]", "same order"))
 	p.Wait(`document.querySelector('.list [aria-current] .done') !== null && document.querySelector('.findings') === null`)

@@ -104,6 +104,9 @@ func newExperiment(address string) (*experiment, error) {
 	if e.plan, err = planners[e.kind.Command](s, e.kind); err != nil {
 		return nil, err
 	}
+	if e.kind.Command == "run" {
+		e.kind.Flags = nil // The metric of a sweep only selects a map, and the page can select another.
+	}
 	e.link, e.notes = e.canonicalLink(s), s.Provenance().Notes
 	e.archive = newArchive(e.opened)
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {

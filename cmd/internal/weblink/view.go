@@ -31,10 +31,16 @@ func Value(fields []Field, name string) (value string) {
 	return value
 }
 
-// OfRuns returns the fields of a link without those that select a view or a question of the tour. If no others remain,
-// it returns the view's default. For a view that shows no runs, it returns an error that names the right command.
+// screenFields say what Watch or Experiment shows of a link's runs. They do not affect the runs.
+var screenFields = []string{
+	"view", "tour", "prediction", "start", "selected", "paused", // watch/address.js
+	"shown", "page", "cursor", "listed", "varied", "variables", // experiment/state.js
+}
+
+// OfRuns returns the fields of a link without those that select a view or a part of it. If no others remain, it returns
+// the view's default. For a view that shows no runs, it returns an error that names the right command.
 func OfRuns(fields []Field) ([]Field, error) {
-	rest := slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return f.Name == "view" || f.Name == "tour" })
+	rest := slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return slices.Contains(screenFields, f.Name) })
 	switch view := Value(fields, "view"); view {
 	case "":
 		return rest, nil
@@ -63,6 +69,6 @@ func OfRuns(fields []Field) ([]Field, error) {
 // WithoutClusterFields returns the fields of a link of the Cluster view, except for those that do not affect its run.
 func WithoutClusterFields(fields []Field) []Field {
 	return slices.DeleteFunc(slices.Clone(fields), func(f Field) bool {
-		return slices.Contains([]string{"view", "scenario", "txn", "at", "outcome"}, f.Name)
+		return slices.Contains([]string{"view", "scenario", "txn", "at", "event", "outcome"}, f.Name)
 	})
 }

@@ -81,6 +81,21 @@ func (p *Page) Open(address string) {
 	p.wire.call("browsingContext.navigate", object{"context": p.context, "url": address, "wait": "complete"}, nil)
 }
 
+// Beside calls use with an empty page of the same size in a new window. It shares the browser's profile with p, but not
+// p's history or session storage.
+func (p *Page) Beside(use func(other *Page)) {
+	p.t.Helper()
+	var size [2]int
+	p.Eval("[innerWidth, innerHeight]", &size)
+	var created struct{ Context string }
+	p.wire.call("browsingContext.create", object{"type": "window"}, &created)
+	other := &Page{t: p.t, wire: p.wire, context: created.Context, downloads: p.downloads}
+	other.Resize(size[0], size[1])
+	use(other)
+	p.wire.call("browsingContext.close", object{"context": other.context}, nil)
+	p.wire.call("browsingContext.activate", object{"context": p.context}, nil)
+}
+
 // Resize gives the page another width and height, in its pixels.
 func (p *Page) Resize(width, height int) {
 	p.t.Helper()
@@ -197,6 +212,13 @@ func (p *Page) Click(selector string) {
 	p.t.Helper()
 	x, y := p.point(selector, 0.5)
 	p.pointer(move(x, y), press, release)
+}
+
+// DoubleClick clicks twice into the middle of an element.
+func (p *Page) DoubleClick(selector string) {
+	p.t.Helper()
+	x, y := p.point(selector, 0.5)
+	p.pointer(move(x, y), press, release, press, release)
 }
 
 // Hover moves the pointer to the middle of an element.

@@ -1,5 +1,6 @@
 // The entry point. It selects a view by the address, and loads that view when it is first needed.
 
+import {checkpoint, currentLink, record} from './lib/address.js'
 import {catalog} from './lib/catalog.js'
 import {h, messageOf, render} from './lib/dom.js'
 import {followEdits} from './lib/edits.js'
@@ -18,10 +19,11 @@ import {loadingStatus} from './lib/task.js'
  */
 
 /**
- * Router lets a view change its link.
+ * Router lets a view change its link. A view has one state, which open reads from a link. Whenever it draws that state, it
+ * passes the state's link to replace, so the address always restores the screen.
  * @typedef {object} Router
  * @property {(link: Link) => void} replace records the view's state in the address
- * @property {(link: Link) => void} push does the same in a new entry of the history
+ * @property {() => void} checkpoint makes the next change a new entry of the history, so that Back undoes it
  * @property {(link: Link) => void} redirect opens a link of another view in place of the current one
  */
 
@@ -49,8 +51,6 @@ const container = /** @type {HTMLElement} */ (document.getElementById('view'))
  * @param {Link} link
  */
 const viewOf = link => link.get('view') || (link.get('command') ? 'experiment' : 'watch')
-
-const currentLink = () => new Link(location.hash)
 
 async function route() {
 	const link = currentLink(), name = viewOf(link), tab = name in modules ? tabs.get(name) : undefined
@@ -94,14 +94,15 @@ async function load(name) {
  */
 function routerOf(name) {
 	const isCurrent = () => viewOf(currentLink()) === name
-	/** @param {'pushState' | 'replaceState'} method */
-	const setter = method => (/** @type {Link} */ link) => {
-		remember(name, link)
-		if (isCurrent() && String(currentLink()) !== String(link)) history[method](null, '', link.href)
-	}
 	return {
-		replace: setter('replaceState'),
-		push: setter('pushState'),
+		replace(given) {
+			// The view may draw before it has opened a link to which the user has just gone. That link must stay.
+			if (!links.has(name) || isCurrent() && links.get(name) !== String(currentLink())) return
+			const link = new Link(given.href) // as it will be read back
+			if (links.get(name) !== String(link)) remember(name, link)
+			if (isCurrent()) record(link)
+		},
+		checkpoint: () => isCurrent() && checkpoint(),
 		redirect(link) {
 			remember(name, new Link([['view', name]]))
 			links.delete(name)

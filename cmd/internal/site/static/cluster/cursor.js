@@ -31,12 +31,17 @@ export class Cursor {
 	/**
 	 * Begins with another run or story.
 	 * @param {import('./api.js').View} view
+	 * @param {number} [step] one of several events at the view's cursor, instead of the last
 	 */
-	reset({story, duration, cursor}) {
+	reset({story, duration, cursor}, step = -1) {
 		this.#steps = story.steps
 		this.#duration = duration
-		this.moveTo(cursor)
+		if (story.steps[step]?.at === cursor) this.moveToStep(step)
+		else this.moveTo(cursor)
 	}
+
+	/** The current event, if the time alone would select a later one. */
+	get ambiguousStep() { return this.#steps[this.step + 1]?.at === this.time ? this.step : undefined }
 
 	/** @param {number} time */
 	moveTo(time) {
@@ -77,6 +82,7 @@ export class Cursor {
 	get horizon() { return this.hidesFuture ? this.time : Infinity }
 
 	pause() {
+		if (!this.playing) return
 		this.#stop()
 		this.#onChange()
 	}

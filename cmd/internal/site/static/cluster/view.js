@@ -29,11 +29,9 @@ import {second} from './time.js'
 
 /**
  * A run to show: a link, an edit of its faults, and what the menus show until the simulator has answered.
- * @typedef {{link: Link, edit?: Edit, setup: Setup}} Request
+ * @typedef {{link: Link, edit?: Edit, setup: Setup, step?: number}} Request step is the event to begin at
  */
 
-/** Browsers limit how often the address can change, so it follows the cursor only once that rests. */
-const addressDelayMs = 150
 /** The number of runs that stay in memory, for the Back button. */
 const cacheSize = 10
 
@@ -48,7 +46,7 @@ export function createView(root, start, router) {
 	const simulator = new Simulator()
 	/** @type {Task<View>} */
 	const task = new Task(onTaskChange)
-	const cursor = new Cursor(onCursorMove)
+	const cursor = new Cursor(drawAndReveal)
 	/** The widths of the two charts, by the class of their frames. Reading them for each drawing would force a layout. */
 	const widths = {plot: 1000, scroll: 1000}
 	const resizes = new ResizeObserver(entries => {
@@ -59,12 +57,8 @@ export function createView(root, start, router) {
 	let shown
 	/** @type {Layout | undefined} */
 	let layout
-	/** @type {number | undefined} */
-	let addressTimer
 	/** @type {Request} the one that the task was last started for */
 	let requested
-	/** Whether the current entry of the history was made for a choice that has no result. The next choice replaces it. */
-	let isProvisional = false
 	/** @type {SavedResults<View>} by their own links, so that a reload does not wait for the simulator */
 	const saved = new SavedResults('cluster', cacheSize)
 
@@ -74,13 +68,16 @@ export function createView(root, start, router) {
 	/** @param {View} view */
 	const linkOf = view => withOutcome(new Link(view.link).with('at', `${(cursor.time / second).toFixed(9).replace(/\.?0+$/, '')}s`))
 
+	/** Returns the link of the screen. Until the simulator has answered a request, that is the link of the request. */
+	const address = () => task.result && !isPending() ? linkOf(task.result).withIndex('event', cursor.ambiguousStep) : withOutcome(requested.link)
+
 	/**
 	 * Is the inverse of linkOf. It returns undefined for any other link, or if the run has not been saved.
 	 * @param {Link} link
 	 * @returns {Promise<View | undefined>}
 	 */
 	async function restore(link) {
-		const at = link.get('at'), key = String(link.without('at', 'outcome'))
+		const at = link.get('at'), key = String(link.without('at', 'event', 'outcome'))
 		if (!['', 'hidden'].includes(link.get('outcome')) || !/^\d+(\.\d+)?s$/.test(at)) return undefined
 		const view = key === String(new Link(start.first.link)) ? start.first : await saved.get(key)
 		return view && {...view, cursor: Math.min(Math.round(parseFloat(at) * second), view.duration)}
@@ -100,12 +97,13 @@ export function createView(root, start, router) {
 
 	/** @param {Link} link */
 	async function open(link) {
+		cursor.pause()
 		cursor.hidesOutcome = link.get('outcome') === 'hidden'
-		isProvisional = false
+		const request = requested = {link, setup: {...displayed().setup, scenario: link.get('scenario')}, step: link.getIndex('event')}
 		if (String(link.without('view', 'outcome')) === '') {
 			task.set(start.first)
 			cursor.reset(start.first) // It may be shown already, at another time.
-		} else if (!await show({link, setup: {...displayed().setup, scenario: link.get('scenario')}}) && requested.link === link && task.stale) {
+		} else if (!await show(request) && requested === request && task.stale) {
 			task.result = undefined // It belongs to another link.
 			draw()
 		}
@@ -114,8 +112,8 @@ export function createView(root, start, router) {
 
 	/** @param {Request} request */
 	function show(request) {
-		requested = request
 		cursor.pause()
+		requested = request
 		return task.run(async options => {
 			const {link, edit} = request, known = edit ? undefined : await restore(link)
 			if (known) return known
@@ -131,19 +129,8 @@ export function createView(root, start, router) {
 	 * @param {Request} request
 	 */
 	async function go(request) {
-		const record = (/** @type {Link} */ link) => isProvisional ? router.replace(link) : router.push(link)
-		if (task.result && !task.stale) {
-			router.replace(linkOf(task.result))
-			isProvisional = false
-		}
-		// The simulator may take long to load. An edit has to wait for it, because only it can write the edit as a link.
-		if (!request.edit) {
-			record(withOutcome(request.link))
-			isProvisional = true
-		}
+		if (!task.stale) router.checkpoint() // A choice that has no result is not worth returning to.
 		const view = await show(request)
-		if (view) record(linkOf(view))
-		else if (isProvisional && !isPending() && task.result) router.replace(linkOf(task.result)) // It was refused or stopped.
 		// The change can remove the button that has made it.
 		restoreFocus()
 		return view
@@ -226,7 +213,7 @@ export function createView(root, start, router) {
 	function onTaskChange() {
 		const isNew = task.result !== shown
 		shown = task.result
-		if (shown && isNew) cursor.reset(shown)
+		if (shown && isNew) cursor.reset(shown, requested.step)
 		else draw()
 	}
 
@@ -237,14 +224,6 @@ export function createView(root, start, router) {
 		if (!scroller || !layout || layout.width <= widths.scroll) return
 		const centred = layout.x(cursor.time) - widths.scroll / 2
 		if (Math.abs(scroller.scrollLeft - centred) > widths.scroll / 4) scroller.scrollLeft = centred
-	}
-
-	function onCursorMove() {
-		drawAndReveal()
-		clearTimeout(addressTimer)
-		// The timer can fire between a navigation and its event, and must not overwrite the new address.
-		const {hash} = location
-		addressTimer = setTimeout(() => location.hash === hash && task.result && !task.stale && router.replace(linkOf(task.result)), addressDelayMs)
 	}
 
 	/** @param {View} view */
@@ -273,12 +252,13 @@ export function createView(root, start, router) {
 
 	function toggleOutcome() {
 		cursor.hidesOutcome = !cursor.hidesOutcome
-		onCursorMove()
+		draw()
 	}
 
 	function draw() {
 		const view = task.result, whatIf = !cursor.hidesFuture && view?.whatIf
 		const stale = view && isPending() && 'stale'
+		router.replace(address())
 		render(root, h('main', {},
 			h('header', {},
 				h('h1', {class: stale}, view?.question ?? (task.refused ? 'This link cannot be drawn' : 'Cluster')),

@@ -10,7 +10,7 @@
 export class Cursor {
 	#onChange
 	/** @type {number | undefined} */
-	#selected
+	selected
 	/** @type {number | undefined} */
 	#hovered
 
@@ -21,10 +21,7 @@ export class Cursor {
 	 * Returns the index of the point under the cursor or, on a page of bars, that of the selected group.
 	 * @param {import('./api.js').SweepAxis} [sweep]
 	 */
-	index(sweep) { return sweep ? Math.min(this.#hovered ?? this.#selected ?? sweep.cursor, sweep.points.length - 1) : this.#selected ?? 0 }
-
-	/** @param {number} point */
-	select(point) { this.#selected = point }
+	index(sweep) { return sweep ? Math.min(this.#hovered ?? this.selected ?? sweep.cursor, sweep.points.length - 1) : this.selected ?? 0 }
 
 	/**
 	 * Returns the attributes that make an element, which spans the axis, move the cursor.
@@ -34,7 +31,7 @@ export class Cursor {
 		const {points} = sweep, index = this.index(sweep), last = points.length - 1
 		const onpointer = (/** @type {ChartEvent} */ event) => {
 			const point = nearest(event, points)
-			this.#set(event.buttons ? point : this.#selected, point)
+			this.#set(event.buttons ? point : this.selected, point)
 		}
 		const onkeydown = (/** @type {KeyboardEvent} */ event) => {
 			const target = {ArrowLeft: index - 1, ArrowDown: index - 1, ArrowRight: index + 1, ArrowUp: index + 1, Home: 0, End: last}[event.key]
@@ -44,7 +41,7 @@ export class Cursor {
 		}
 		return {
 			role: 'slider', tabindex: 0, 'aria-valuemin': 0, 'aria-valuemax': last, 'aria-valuenow': index,
-			onkeydown, onpointerdown: onpointer, onpointermove: onpointer, onpointerleave: () => this.#set(this.#selected, undefined),
+			onkeydown, onpointerdown: onpointer, onpointermove: onpointer, onpointerleave: () => this.#set(this.selected, undefined),
 		}
 	}
 
@@ -53,8 +50,8 @@ export class Cursor {
 	 * @param {number | undefined} hovered
 	 */
 	#set(selected, hovered) {
-		if (selected === this.#selected && hovered === this.#hovered) return
-		this.#selected = selected
+		if (selected === this.selected && hovered === this.#hovered) return
+		this.selected = selected
 		this.#hovered = hovered
 		this.#onChange()
 	}

@@ -1,7 +1,7 @@
 // The list of finished experiments. It has only their links, because the runner finds their runs among the saved results.
 
 import {catalog} from '../lib/catalog.js'
-import {icon} from '../lib/components.js'
+import {icon, offerUndo} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {Memo} from '../lib/session.js'
 import {menu} from './menu.js'
@@ -44,11 +44,21 @@ export class History {
 		this.#saved.set(entries)
 	}
 
+	/** @param {Entry[]} cleared follow the experiments that have finished since */
+	#restore(cleared) {
+		const newer = (this.#saved.get() ?? this.#entries).filter(entry => !cleared.some(other => other.command === entry.command))
+		this.#set([...newer, ...cleared].slice(0, maxEntries))
+		this.#onChange()
+	}
+
 	/** @param {string | undefined} shown the command of the results on the page */
 	render(shown) {
 		const clear = () => {
+			const cleared = this.#saved.get() ?? this.#entries
 			this.#set([])
 			this.#onChange()
+			// The menu closes first, which moves the focus.
+			setTimeout(() => offerUndo('The history has been cleared.', () => this.#restore(cleared)))
 		}
 		return menu({label: ['History', icon('down')], class: 'button history', disabled: this.#entries.length === 0}, [
 			this.#entries.map(({link, heading, command, code}) => h('a', {href: `#${link}`, 'aria-current': command === shown},

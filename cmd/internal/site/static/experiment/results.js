@@ -22,30 +22,28 @@ export class Results {
 	/** @type {number | undefined} */
 	#pageIndex
 	#cursor
-	#onMetric
-	/** @type {number | undefined} */
-	#mapIndex
+	#metric = ''
 
 	/**
 	 * @param {object} handlers
 	 * @param {() => void} handlers.onChange
 	 * @param {(file: string) => void} handlers.onDownload
 	 * @param {import('./series.js').OnVictim} handlers.onVictim
-	 * @param {(name: string) => void} handlers.onMetric receives the metric of the chosen map, or "" for the first
 	 */
-	constructor({onChange, onDownload, onVictim, onMetric}) {
-		this.#onMetric = onMetric
+	constructor({onChange, onDownload, onVictim}) {
 		this.#onChange = onChange
 		this.#onDownload = onDownload
 		this.#onVictim = onVictim
 		this.#cursor = new Cursor(onChange)
 	}
 
-	/** Prepares for another experiment. */
-	reset() {
-		this.#pageIndex = undefined
-		this.#mapIndex = undefined
-		this.#cursor = new Cursor(this.#onChange)
+	/** @returns {import('./state.js').Selection} */
+	get selection() { return {metric: this.#metric, page: this.#pageIndex, point: this.#cursor.selected} }
+
+	set selection({metric = '', page, point}) {
+		this.#metric = metric
+		this.#pageIndex = page
+		this.#cursor = Object.assign(new Cursor(this.#onChange), {selected: point})
 	}
 
 	/**
@@ -76,11 +74,23 @@ export class Results {
 			h('div', dimmable('results', stale),
 				renderBlocks(view.failures, view),
 				step.done ? answer(view, mapped ? map : undefined) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
-				view.pages.length > 1 && this.#pageSelector(view),
+				view.pages.length > 1 && this.#pageSelector(view, page),
 				content(page),
 			),
-			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command)),
+			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command + this.#metricFlag(view))),
 		]
+	}
+
+	/** @param {View} view has resolved the metric of the link that was opened, which may be spelled in another way */
+	#mapIndex({maps, map_focus}) {
+		const named = maps.findIndex(map => map.name === this.#metric)
+		return named < 0 && this.#metric ? map_focus : Math.max(named, 0)
+	}
+
+	/** @param {View} view */
+	#metricFlag(view) {
+		const index = this.#mapIndex(view)
+		return index > 0 ? ` --metric ${view.maps[index].name}` : ''
 	}
 
 	/**
@@ -88,30 +98,33 @@ export class Results {
 	 * @param {View} view
 	 * @param {Page} page
 	 */
-	#map({maps, map_focus, pages}, page) {
-		const metric = Math.min(this.#mapIndex ?? map_focus, maps.length - 1)
+	#map(view, page) {
+		const {maps, pages} = view, metric = this.#mapIndex(view)
 		const onMetric = (/** @type {number} */ index) => {
-			this.#mapIndex = index
-			this.#onMetric(index > 0 ? maps[index].name : '')
+			this.#metric = index > 0 ? maps[index].name : ''
+			this.#onChange()
 		}
 		const onCell = (/** @type {MapCell} */ cell) => {
 			this.#pageIndex = cell.page
-			this.#cursor.select(cell.point)
+			this.#cursor.selected = cell.point
 			this.#onChange()
 		}
 		const selected = {metric, page: pages.indexOf(page), point: this.#cursor.index(page.sweep)}
 		return winnerMap(maps, selected, {onMetric, onCell, saveMenu: this.#saveMenu(maps[metric].chart)})
 	}
 
-	/** @param {View} view */
-	#pageSelector({pages, focus}) {
+	/**
+	 * @param {View} view
+	 * @param {Page} shown
+	 */
+	#pageSelector({pages}, shown) {
 		const onchange = (/** @type {{target: HTMLSelectElement}} */ {target}) => {
 			this.#pageIndex = target.selectedIndex
 			this.#onChange()
 		}
 		return h('label', {class: 'row pages'},
 			h('span', {class: 'muted'}, 'Charts for'),
-			h('select', {value: this.#pageIndex ?? focus, onchange}, pages.map((page, i) => h('option', {value: i}, page.title))),
+			h('select', {value: pages.indexOf(shown), onchange}, pages.map((page, i) => h('option', {value: i}, page.title))),
 			h('small', {}, `${pages.length} choices`),
 		)
 	}

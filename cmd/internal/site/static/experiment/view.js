@@ -1,15 +1,16 @@
 // The Experiment view: connects the form, the runs and the results.
 
-import {download, linkButton, panelShortcut, split, toast} from '../lib/components.js'
+import {catalog} from '../lib/catalog.js'
+import {download, linkButton, panelShortcut, split, toast, workButton} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {ExperimentRunner} from './runner.js'
 import {Link} from '../lib/link.js'
-import {Memo} from '../lib/session.js'
 import {loadStart} from '../lib/start.js'
 import {Task, taskStatus} from '../lib/task.js'
 import {Form} from './form.js'
 import {History} from './history.js'
 import {Results} from './results.js'
+import {isEdited, linkOf, stateOf} from './state.js'
 import {WorstRequestDialog} from './worstrequest.js'
 
 /** @import {Start, Step} from './api.js' */
@@ -25,29 +26,16 @@ const settings = await loadStart('settings')
  */
 export const createView = (root, start, router) => new ExperimentView(root, start, router)
 
-/**
- * Returns what determines the runs of a link.
- * @param {Link} link
- */
-const settingsOf = link => String(link.without('view', 'chart', 'digest', 'version'))
-
-/**
- * Returns the part of a link that the form holds. The metric of a sweep only selects a map.
- * @param {Link} link
- */
-const formOf = link => link.get('command') === 'run' ? link.without('metric') : link
-
 class ExperimentView {
 	#root
 	#start
 	#router
 	#runner = new ExperimentRunner()
-	#form = new Form({settings, onChange: () => this.#edit(), onRun: () => this.#submit()})
+	#form = new Form({settings, onChange: () => this.#edit(), onRun: () => this.#submit(), onOpen: link => this.#replace(link)})
 	#results = new Results({
 		onChange: () => this.#draw(),
 		onDownload: file => this.#download(file),
 		onVictim: victim => this.#worst.open(victim),
-		onMetric: name => this.#recordMetric(name),
 	})
 	#worst = new WorstRequestDialog(() => this.#draw())
 	#history = new History(() => this.#draw())
@@ -56,14 +44,11 @@ class ExperimentView {
 	/** @type {Task<void>} */
 	#export = new Task(() => this.#draw())
 
-	#link = new Link() // the experiment that was last started, as the address has it
-	#settings = '' // of the form at that time
+	#ran = new Link() // the experiment that was last started
 	/** @type {Step | undefined} what is shown */
 	#step
 	#stepIsCurrent = false // it belongs to the experiment that was last started
-	#addressIsDraft = false // the current entry of the history has settings that have not been run
-	/** @type {Memo<{link: string, ran: string}>} the last such settings, and the experiment whose results were beside them */
-	#draft = new Memo('experiment draft')
+	#wasEdited = false // when the view was last drawn
 
 	/**
 	 * @param {HTMLElement} root
@@ -76,19 +61,19 @@ class ExperimentView {
 		this.#router = router
 	}
 
+	/** @returns {import('./state.js').ExperimentState} */
+	get #state() { return {form: this.#form.link, layout: this.#form.layout, ran: this.#ran, selection: this.#results.selection} }
+
 	/** @param {Link} link */
 	open(link) {
+		const given = stateOf(link), first = new Link(this.#start.link)
+		const isBare = given.form.get('command') === 'run' && given.form.without('command', 'digest', 'version').fields.length === 0
+		const {form, layout, ran, selection} = isBare ? {...given, form: first, ran: first} : given
+		this.#form.open(form, layout)
+		this.#results.selection = selection
+		const isDefault = ran.without('version').changesTo(first) === '' && ['', catalog.version].includes(ran.get('version'))
+		this.#run(ran, isDefault ? this.#start.first : null)
 		this.#worst.close()
-		const draft = this.#draft.get()
-		if (draft?.link !== String(link)) {
-			this.#openAndRun(link)
-			return
-		}
-		// Returning to settings that the user has not run must not run them.
-		this.#openAndRun(new Link(draft.ran))
-		this.#form.open(link)
-		this.#addressIsDraft = true
-		this.#edit()
 	}
 
 	/** @param {boolean} visible */
@@ -96,38 +81,32 @@ class ExperimentView {
 		if (!visible) this.#worst.close()
 	}
 
-	/** @param {Link} link */
-	#openAndRun(link) {
-		const isBare = settingsOf(link.without('command')) === '' && ['', 'run'].includes(link.get('command'))
-		const isDefault = isBare || String(link) === String(new Link(this.#start.link))
-		const opened = isDefault ? new Link(this.#start.link) : link.without('view', 'chart').with('command', link.get('command') || 'run')
-		this.#form.open(formOf(opened))
-		this.#addressIsDraft = false
-		this.#run(opened, isDefault ? this.#start.first : null)
+	/** @param {Link} link takes the place of the form and of the results, to which Back returns */
+	#replace(link) {
+		this.#router.checkpoint()
+		scrollTo(0, 0)
+		this.open(link)
 	}
 
-	get #edited() { return settingsOf(this.#form.link) !== this.#settings }
+	get #edited() { return isEdited({form: this.#form.link, ran: this.#ran}) }
 
-	/** Records the form in the address. The first change adds an entry to the history, so that Back returns to the results. */
+	/** The first change of the form adds an entry to the history, so that Back returns to the results. */
 	#edit() {
-		if (this.#edited && !this.#addressIsDraft) {
-			this.#addressIsDraft = true
-			this.#router.push(this.#form.link)
-		} else if (this.#addressIsDraft) {
-			this.#router.replace(this.#edited ? this.#form.link : this.#link)
-		}
-		if (this.#edited) this.#draft.set({link: String(this.#form.link), ran: String(this.#link)})
+		if (this.#edited && !this.#wasEdited) this.#router.checkpoint()
 		this.#draw()
 	}
 
 	#submit() {
 		this.#edit()
-		this.#addressIsDraft = false
-		this.#draft.set(undefined)
 		scrollTo(0, 0) // On a narrow screen, the results precede the form.
-		if (this.#edited) this.#run(this.#form.link)
-		else if (this.#experiment.state === 'done') toast('These results are up to date.')
-		else this.#run(this.#link)
+		if (this.#edited) {
+			this.#results.selection = {}
+			this.#run(this.#form.link)
+		} else if (this.#experiment.state === 'done') {
+			toast('These results are up to date.')
+		} else {
+			this.#run(this.#ran)
+		}
 	}
 
 	/**
@@ -135,25 +114,23 @@ class ExperimentView {
 	 * @param {Step | null} first what to show until the simulator has planned the runs, or their precomputed results
 	 */
 	#run(link, first = null) {
-		const continues = this.#stepIsCurrent && link === this.#link
-		this.#link = link
-		this.#settings = settingsOf(this.#form.link)
+		const continues = this.#stepIsCurrent && link === this.#ran, {metric} = this.#results.selection
+		this.#ran = link
 		this.#stepIsCurrent = continues || first !== null
 		this.#step = first ?? this.#step
-		this.#router.replace(link)
 		this.#export.set(undefined)
 		if (first?.done) {
-			this.#results.reset()
 			this.#history.add(link, first)
 			this.#experiment.set(first)
 			return
 		}
+		const request = String(metric && link.get('command') === 'run' ? link.with('metric', metric) : link)
 		this.#experiment.run(async options => {
-			const last = await this.#runner.run(String(link), step => this.#show(step), options)
+			const last = await this.#runner.run(request, step => this.#show(step), options)
 			options.signal.throwIfAborted()
-			this.#link = new Link(last.link)
-			if (!this.#addressIsDraft) this.#router.replace(this.#link)
-			this.#history.add(this.#link, last)
+			if (!this.#edited) this.#form.respell(new Link(last.link))
+			this.#ran = new Link(last.link)
+			this.#history.add(this.#ran, last)
 			this.#show(last)
 			return last
 		})
@@ -161,16 +138,8 @@ class ExperimentView {
 
 	/** @param {Step} step */
 	#show(step) {
-		if (!this.#stepIsCurrent) this.#results.reset()
 		this.#step = step
 		this.#stepIsCurrent = true
-		this.#draw()
-	}
-
-	/** @param {string} name */
-	#recordMetric(name) {
-		this.#link = this.#link.with('metric', name)
-		if (!this.#addressIsDraft) this.#router.replace(this.#link)
 		this.#draw()
 	}
 
@@ -178,7 +147,7 @@ class ExperimentView {
 	#download(file) {
 		this.#export.run(async ({signal, onProgress}) => {
 			onProgress({phase: 'run', fraction: 0})
-			const content = await this.#runner.file(String(formOf(this.#link)), file, {signal, onProgress})
+			const content = await this.#runner.file(String(this.#ran), file, {signal, onProgress})
 			if (!signal.aborted) download(file, content)
 		})
 	}
@@ -186,6 +155,8 @@ class ExperimentView {
 	#draw() {
 		const {state} = this.#experiment, edited = this.#edited
 		const step = this.#stepIsCurrent || state === 'running' ? this.#step : undefined
+		this.#wasEdited = edited
+		this.#router.replace(linkOf(this.#state))
 		render(this.#root, split(
 			h('main', {'data-state': state},
 				panelShortcut('Settings'),
@@ -201,7 +172,7 @@ class ExperimentView {
 				this.#worst.render(),
 			),
 			// The next action after a change is to run it, even if the last experiment has not ended.
-			this.#form.render({running: state === 'running' && !edited, onStop: () => this.#experiment.cancel()}),
+			this.#form.render({running: state === 'running' && !edited}),
 		))
 	}
 
@@ -211,7 +182,7 @@ class ExperimentView {
 		if (task.state === 'cancelled' && step && !step.done) {
 			return h('div', {class: 'status cancelled'},
 				h('span', {role: 'status'}, `Stopped: ${step.count}. Conclusions need all runs.`),
-				!this.#edited && linkButton('Continue', () => this.#submit()),
+				!this.#edited && workButton('Continue', () => this.#submit()),
 			)
 		}
 		if (task.state === 'running' && task.progress?.phase === 'run' && step && !step.done) {
@@ -220,7 +191,7 @@ class ExperimentView {
 				step.fraction > 0
 					? h('progress', {'aria-label': step.stage, max: 1, value: step.fraction})
 					: h('progress', {'aria-label': step.stage, key: 'indeterminate'}),
-				linkButton('Stop', () => task.cancel()),
+				workButton('Stop', () => task.cancel()),
 			)
 		}
 		return taskStatus(task, 'Planning the runs')

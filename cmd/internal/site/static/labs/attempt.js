@@ -5,11 +5,17 @@ import {Task} from '../lib/task.js'
 
 /** @import {Lab, Result} from './api.js' */
 
+/**
+ * @typedef {object} LabState
+ * @property {number | undefined} prediction the index of the chosen answer
+ * @property {number} caseIndex
+ * @property {boolean} hasRun
+ */
+
 export class Attempt {
-	/** @type {number | undefined} the index of the chosen answer */
-	prediction
-	caseIndex
-	/** @type {Task<Result>} */
+	/** @type {LabState} */
+	state
+	/** @type {Task<Result>} has a result only if the lab has run */
 	task
 
 	/**
@@ -18,34 +24,46 @@ export class Attempt {
 	 */
 	constructor(lab, onChange) {
 		this.lab = lab
-		this.caseIndex = lab.firstCase
+		this.state = this.#stateOf(new Link())
 		this.task = new Task(onChange)
 	}
 
 	/** The selected case, which has results once the lab has run. */
-	get selectedCase() { return (this.task.result ?? this.lab).cases[this.caseIndex] }
+	get selectedCase() { return (this.task.result ?? this.lab).cases[this.state.caseIndex] }
 
 	get link() {
-		const {name, variant} = this.selectedCase
-		const link = new Link([['view', 'labs'], ['lab', this.lab.name]])
-			.with('prediction', this.prediction === undefined ? '' : String(this.prediction + 1))
-		return this.caseIndex === this.lab.firstCase ? link : link.with('case', name).with('variant', variant)
+		const {name, variant} = this.selectedCase, {prediction, caseIndex, hasRun} = this.state
+		const link = new Link([['view', 'labs'], ['lab', this.lab.name]]).withIndex('prediction', prediction).with('result', hasRun ? 'shown' : '')
+		return caseIndex === this.lab.firstCase ? link : link.with('case', name).with('variant', variant)
 	}
 
 	/**
-	 * Takes the prediction and the case from a link. A value that the lab does not have counts as absent.
+	 * Is the inverse of link. A value that the lab does not have counts as absent.
 	 * @param {Link} link
+	 * @returns {LabState}
 	 */
-	restore(link) {
-		const {answers, cases, firstCase} = this.lab
-		const answer = Number(link.get('prediction')) - 1
+	#stateOf(link) {
+		const {answers, cases, firstCase, obstacle} = this.lab, answer = link.getIndex('prediction') ?? -1
 		const index = cases.findIndex(c => c.name === link.get('case') && [c.variant, ''].includes(link.get('variant')))
-		this.prediction = answer in answers ? answer : undefined
-		this.caseIndex = index < 0 ? firstCase : index
+		return {
+			prediction: answer in answers ? answer : undefined,
+			caseIndex: index < 0 ? firstCase : index,
+			hasRun: link.get('result') === 'shown' && !obstacle,
+		}
 	}
 
-	reset() {
-		this.restore(new Link())
+	/**
+	 * Takes the state of a link. A run has fixed the prediction, so only the case can change after it.
+	 * @param {Link} link
+	 */
+	open(link) {
+		const state = this.#stateOf(link)
+		this.state = this.state.hasRun ? {...this.state, caseIndex: state.caseIndex} : state
+	}
+
+	/** @param {Link} link replaces even a fixed prediction */
+	reset(link = new Link()) {
+		this.state = this.#stateOf(link)
 		this.task.set(undefined)
 	}
 }

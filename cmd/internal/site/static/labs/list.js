@@ -13,10 +13,15 @@ export class DoneLabs {
 	/** @param {string} name */
 	has(name) { return this.#names.has(name) }
 
-	/** @param {string} name */
-	add(name) { this.#save([...this.#names, ...storedNames(), name]) } // Another tab may have added some.
+	/** @param {string[]} names */
+	add(...names) { this.#save([...this.#names, ...storedNames(), ...names]) } // Another tab may have added some.
 
-	clear() { this.#save([]) }
+	/** Removes and returns all names. */
+	clear() {
+		const names = [...this.#names, ...storedNames()]
+		this.#save([])
+		return names
+	}
 
 	/** @param {string[]} names */
 	#save(names) {

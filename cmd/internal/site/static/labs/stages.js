@@ -33,17 +33,17 @@ const stage = (name, tools, ...content) => h('section', {class: `stage ${name.to
  * @param {Attempt} attempt
  * @param {Actions} actions
  */
-export function predictStage({lab, prediction, task: {result}}, actions) {
+export function predictStage({lab, state: {prediction, hasRun}, task: {result}}, actions) {
 	const option = (/** @type {string} */ text, /** @type {number} */ i) => {
 		const chosen = i === prediction, happened = i === result?.answer
 		return h('label', {class: `card ${happened ? 'happened' : ''}`},
-			h('input', {type: 'radio', name: 'prediction', checked: chosen, disabled: Boolean(result), onchange: () => actions.predict(i)}),
+			h('input', {type: 'radio', name: 'prediction', checked: chosen, disabled: hasRun, onchange: () => actions.predict(i)}),
 			text,
 			(chosen || happened) && h('small', {}, happened ? (chosen ? '✓ As you predicted' : '✓ What happened') : 'Your prediction'),
 		)
 	}
 	return stage('Predict',
-		!result && h('small', {class: 'wide'}, 'Choose an answer, or skip this. The result stays hidden until you run the lab.'),
+		!hasRun && h('small', {class: 'wide'}, 'Choose an answer, or skip this. The result stays hidden until you run the lab.'),
 		h('fieldset', {class: 'answers', 'aria-label': lab.question}, lab.answers.map(option)),
 		h('p', {class: 'visually-hidden', role: 'status'}, result?.verdict),
 	)
@@ -53,7 +53,7 @@ export function predictStage({lab, prediction, task: {result}}, actions) {
  * @param {Attempt} attempt
  * @param {Actions} actions
  */
-export function runStage({lab, task, caseIndex, selectedCase}, actions) {
+export function runStage({lab, task, state: {caseIndex}, selectedCase}, actions) {
 	const {link, linkText} = selectedCase
 	const tools = [
 		caseSelector(lab.cases, caseIndex, actions.selectCase),

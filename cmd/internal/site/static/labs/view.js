@@ -1,6 +1,6 @@
 // The Labs view: the list of labs, and one lab from its prediction to its explanation.
 
-import {commandBar, panelShortcut, shareButton, split} from '../lib/components.js'
+import {commandBar, offerUndo, panelShortcut, shareButton, split} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {SavedResults} from '../lib/results.js'
@@ -25,33 +25,42 @@ export function createView(root, {labs}, router) {
 	const attempts = labs.map(lab => new Attempt(lab, draw))
 	/** @type {Attempt | undefined} undefined if the link names no lab that exists */
 	let current
-	let requestedName = ''
+	let requested = new Link()
 	/** @type {SavedResults<Result>} */
 	const results = new SavedResults('lab', labs.length)
-	/** @type {Memo<Record<string, {link: string, hasRun: boolean}>>} by lab. Another browser tab must not reveal a result. */
-	const progress = new Memo('labs')
-	const earlier = progress.get()
-	for (const attempt of attempts) {
-		const {link = '', hasRun = false} = earlier?.[attempt.lab.name] ?? {}
-		attempt.restore(new Link(link))
-		if (hasRun) results.get(attempt.lab.name).then(result => result && attempt.task.set(result))
-	}
+	/** @type {Memo<string[]>} the links of all labs. Another browser tab must not reveal a result. */
+	const progress = new Memo('lab links')
+	for (const link of (progress.get() ?? []).map(text => new Link(text))) attemptOf(link)?.open(link)
 
-	/**
-	 * @param {Attempt} attempt
-	 * @param {boolean} hasRun
-	 */
-	const saveProgress = ({lab, link}, hasRun) => progress.set({...progress.get(), [lab.name]: {link: String(link), hasRun}})
+	/** @param {Link} link */
+	function attemptOf(link) { return attempts.find(({lab}) => lab.name === (link.get('lab') || labs[0].name)) }
 
 	/** @param {Link} link */
 	function open(link) {
 		const previous = current
-		requestedName = link.get('lab') || labs[0].name
-		current = attempts.find(attempt => attempt.lab.name === requestedName)
-		current?.restore(link)
-		draw()
+		requested = link
+		current = attemptOf(link)
+		current?.open(link)
+		showResult()
 		simulator.preload()
 		if (previous && previous !== current) showTop()
+	}
+
+	/** Draws the current lab, and fetches or repeats its result if it has run. */
+	function showResult() {
+		const attempt = current
+		if (!attempt?.state.hasRun || attempt.task.result || attempt.task.state === 'running') draw()
+		else attempt.task.run(async options => await results.get(attempt.lab.name) ?? simulate(attempt, options))
+	}
+
+	/**
+	 * @param {Attempt} attempt
+	 * @param {import('../lib/simulator.js').CallOptions} options
+	 */
+	async function simulate({lab}, options) {
+		const result = await simulator.call('labs.run', {lab: lab.name}, options)
+		results.set(lab.name, result)
+		return result
 	}
 
 	/**
@@ -59,25 +68,18 @@ export function createView(root, {labs}, router) {
 	 * @returns {import('./stages.js').Actions}
 	 */
 	function actionsOf(attempt) {
-		const changed = () => {
-			router.replace(attempt.link)
-			saveProgress(attempt, attempt.task.result !== undefined)
+		const change = (/** @type {Partial<import('./attempt.js').LabState>} */ changes) => {
+			attempt.state = {...attempt.state, ...changes}
 			draw()
 		}
 		return {
-			predict(answer) {
-				attempt.prediction = answer
-				changed()
-			},
-			selectCase(index) {
-				attempt.caseIndex = index
-				changed()
-			},
+			predict: prediction => change({prediction}),
+			selectCase: caseIndex => change({caseIndex}),
 			run: () => attempt.task.run(async options => {
-				const result = await simulator.call('labs.run', {lab: attempt.lab.name}, options)
+				const result = await simulate(attempt, options)
+				options.signal.throwIfAborted()
 				done.add(attempt.lab.name)
-				results.set(attempt.lab.name, result)
-				saveProgress(attempt, true)
+				change({hasRun: true})
 				return result
 			}),
 		}
@@ -85,11 +87,15 @@ export function createView(root, {labs}, router) {
 
 	/** Forgets all predictions and results, as a lecturer needs between two classes. */
 	function startOver() {
-		done.clear()
-		progress.set(undefined)
+		const names = done.clear(), links = attempts.map(attempt => attempt.link)
 		for (const attempt of attempts) attempt.reset()
-		if (current) router.replace(current.link)
-		showTop()
+		scrollTo(0, 0)
+		offerUndo('All predictions and results have been cleared.', () => {
+			done.add(...names)
+			// What the user has done since in an untouched lab stays.
+			for (const link of links.filter(({fields}) => fields.length > 2)) attemptOf(link)?.reset(link)
+			showResult()
+		})
 	}
 
 	function showTop() {
@@ -117,10 +123,12 @@ export function createView(root, {labs}, router) {
 
 	const missingPage = () => h('main', {},
 		h('h1', {tabindex: -1}, 'This lab does not exist'),
-		h('p', {role: 'alert'}, `No lab is named “${requestedName}”. Choose one from the list.`),
+		h('p', {role: 'alert'}, `No lab is named “${requested.get('lab')}”. Choose one from the list.`),
 	)
 
 	function draw() {
+		router.replace(current?.link ?? requested)
+		progress.set(attempts.map(({link}) => String(link)))
 		render(root, split(current ? labPage(current) : missingPage(), labList(attempts, current, done, startOver)))
 	}
 

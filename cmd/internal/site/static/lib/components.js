@@ -1,6 +1,7 @@
 // Small parts that several views share.
 
-import {h} from './dom.js'
+import {currentLink} from './address.js'
+import {h, render} from './dom.js'
 
 /** @import {Child} from './dom.js' */
 
@@ -43,6 +44,25 @@ export function toast(text) {
 }
 
 /**
+ * Says that something of the user's has been discarded, and offers to restore it until the user declines.
+ * @param {string} text
+ * @param {() => void} restore
+ */
+export function offerUndo(text, restore) {
+	const notice = Object.assign(document.createElement('p'), {className: 'row'})
+	const dismiss = () => {
+		notice.remove()
+		focusMain()
+	}
+	render(notice, text,
+		linkButton('Undo', () => { restore(); dismiss() }),
+		h('button', {type: 'button', class: 'link', 'aria-label': 'Dismiss', onclick: dismiss}, icon('close')),
+	)
+	document.getElementById('undo')?.append(notice)
+	notice.querySelector('button')?.focus()
+}
+
+/**
  * Copies a text to the clipboard. A page that is served without HTTPS has no access to it, so the text is shown instead.
  * @param {string} what such as "Link"
  * @param {string} text
@@ -65,10 +85,24 @@ export async function copy(what, text) {
 export const linkButton = (text, onclick, label) => h('button', {type: 'button', class: 'link', 'aria-label': label, onclick}, text)
 
 /**
+ * A button that starts or stops work. Its opposite takes its place, and must not act on the rest of a double click.
+ * @param {string} text
+ * @param {() => void} action
+ */
+export const workButton = (text, action) =>
+	h('button', {type: 'button', class: 'link', onclick: (/** @type {MouseEvent} */ event) => event.detail < 2 && action()}, text)
+
+/**
+ * Copies the address of a link.
+ * @param {import('./link.js').Link} link
+ */
+export const copyLink = link => copy('Link', new URL(link.href, location.href).href)
+
+/**
  * A button that copies the page's address.
  * @param {'button' | 'link'} appearance
  */
-export const shareButton = (appearance = 'button') => h('button', {type: 'button', class: appearance, onclick: () => copy('Link', location.href)}, 'Share link')
+export const shareButton = (appearance = 'button') => h('button', {type: 'button', class: appearance, onclick: () => copyLink(currentLink())}, 'Share link')
 
 /**
  * The command that repeats what a view shows. Lines break only between words, and so never within a flag.

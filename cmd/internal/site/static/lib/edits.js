@@ -1,6 +1,7 @@
 // Under simulate serve, reloads the page when the file of a protocol has been saved. Every view keeps its input in its link, and
 // stored results belong to one build, so nothing that older code has computed survives.
 
+import {currentLink} from './address.js'
 import {catalog} from './catalog.js'
 import {toast} from './components.js'
 import {Link} from './link.js'
@@ -42,6 +43,6 @@ export async function followEdits(view) {
 		}
 	}
 	for (const [name, tab] of tabs) if (tab.dataset.view) setTarget(name, withoutDigest(tab.hash))
-	history.replaceState(null, '', withoutDigest(location.hash))
+	history.replaceState(null, '', withoutDigest(currentLink().href))
 	location.reload()
 }

@@ -60,6 +60,35 @@ export class Link {
 	/** @param {string[]} names */
 	without(...names) { return new Link(this.fields.filter(field => !names.includes(field[0]))) }
 
+	/**
+	 * Returns a field that counts from 1 as an index, or undefined if it is no such number.
+	 * @param {string} name
+	 */
+	getIndex(name) { return /^[1-9]\d{0,8}$/.test(this.get(name)) ? Number(this.get(name)) - 1 : undefined }
+
+	/**
+	 * @param {string} name
+	 * @param {number | undefined} index
+	 */
+	withIndex(name, index) { return this.with(name, index === undefined ? '' : String(index + 1)) }
+
+	/**
+	 * Returns a short text from which changedBy makes another link. It is empty if the two differ only in their order.
+	 * @param {Link} other
+	 */
+	changesTo(other) {
+		const names = new Set([...other.fields, ...this.fields].map(([name]) => name))
+		const changed = [...names].filter(name => JSON.stringify(this.getAll(name)) !== JSON.stringify(other.getAll(name)))
+		const removed = changed.filter(name => other.getAll(name).length === 0)
+		return [String(new Link(other.fields.filter(([name]) => changed.includes(name)))), ...removed].filter(Boolean).join('&')
+	}
+
+	/** @param {string} changes a result of changesTo */
+	changedBy(changes) {
+		const given = new Link(changes)
+		return given.fields.reduce((link, [name]) => link.with(name, ...given.getAll(name)), /** @type {Link} */ (this))
+	}
+
 	toString() {
 		// An apostrophe would end a link that is quoted for a shell.
 		const encode = (/** @type {string} */ value) => encodeURIComponent(value.toWellFormed())

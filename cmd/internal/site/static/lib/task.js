@@ -1,7 +1,7 @@
 // The state of an asynchronous computation, and how it is shown.
 
 import {catalog} from './catalog.js'
-import {linkButton, sentence} from './components.js'
+import {sentence, workButton} from './components.js'
 import {h, messageOf} from './dom.js'
 import {StartError} from './simulator.js'
 
@@ -131,7 +131,7 @@ export function loadingStatus(fraction, button) {
  */
 export function taskStatus(task, activity) {
 	const {state, progress} = task
-	const stop = linkButton('Stop', () => task.cancel())
+	const stop = workButton('Stop', () => task.cancel())
 	if (progress?.phase === 'download') return loadingStatus(progress.fraction, stop)
 	const text = {
 		done: '',
@@ -142,7 +142,7 @@ export function taskStatus(task, activity) {
 	return h('div', {class: `status ${state}`, 'data-state': state},
 		h('span', {role: 'status'}, text),
 		state === 'running' && h('progress', {'aria-label': text, max: 1, value: progress?.fraction ?? 0}),
-		(state === 'failed' || state === 'cancelled') && linkButton('Try again', () => task.retry()),
+		(state === 'failed' || state === 'cancelled') && workButton('Try again', () => task.retry()),
 		state === 'running' && stop,
 	)
 }

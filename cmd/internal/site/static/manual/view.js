@@ -2,7 +2,6 @@
 
 import {h, messageOf, render} from '../lib/dom.js'
 import {fetchJSON} from '../lib/fetch.js'
-import {Memo} from '../lib/session.js'
 import {setTarget} from '../lib/tabs.js'
 import {patternsOf, search} from './search.js'
 
@@ -14,12 +13,9 @@ const article = /** @type {HTMLElement} */ (document.querySelector('article'))
 
 /** @type {Promise<import('./search.js').Section[]> | undefined} */
 let index
-/** @type {Memo<{page: string, query: string}>} */
-const lastSearch = new Memo('manual search')
 
 async function showResults() {
 	const query = input.value, patterns = patternsOf(query)
-	lastSearch.set({page: location.pathname, query})
 	results.hidden = !patterns.length
 	if (results.hidden) return
 	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
@@ -31,7 +27,7 @@ async function showResults() {
 			h('h1', {class: 'visually-hidden'}, 'Search results'),
 			h('p', {role: 'status'}, summary(found.length)),
 			h('ol', {}, found.slice(0, maxResults).map(({section, excerpt}) => h('li', {},
-				h('a', {href: section.url.replace('#', `?${new URLSearchParams({highlight: query})}#`), onclick: clear}, section.heading),
+				h('a', {href: section.url.replace('#', `?${new URLSearchParams({highlight: query})}#`)}, section.heading),
 				h('small', {}, `${section.part} › ${section.page}`),
 				h('p', {}, excerpt)))))
 		highlight(results, patterns)
@@ -46,11 +42,6 @@ function summary(count) {
 	if (count === 0) return 'No section contains all of these words.'
 	if (count > maxResults) return `These are the best ${maxResults} of ${count} matching sections.`
 	return count === 1 ? 'One section matches.' : `${count} sections match.`
-}
-
-function clear() {
-	input.value = ''
-	showResults()
 }
 
 /**
@@ -87,17 +78,27 @@ function showCurrentPage() {
 	if (link instanceof HTMLElement) link.closest('nav')?.scrollTo(0, link.offsetTop - innerHeight * 0.6)
 }
 
-function resumeSearch() {
-	const last = lastSearch.get()
-	input.value = last?.page === location.pathname ? last.query : ''
+/** The address has the query, so that Back returns to its results. */
+function recordSearch() {
+	const address = new URL(location.href)
+	if (input.value) address.searchParams.set('search', input.value)
+	else address.searchParams.delete('search')
+	history.replaceState(null, '', address)
+	setTarget('manual', location.href)
 	showResults()
 }
 
-input.addEventListener('input', showResults)
+function resumeSearch() {
+	input.value = new URLSearchParams(location.search).get('search') ?? ''
+	showResults()
+}
+
+input.addEventListener('input', recordSearch)
 input.addEventListener('keydown', event => {
 	if (event.key === 'Enter' && !results.hidden) results.querySelector('a')?.click()
 })
 addEventListener('load', showMatches)
+addEventListener('popstate', resumeSearch)
 for (const event of ['pageshow', 'hashchange']) addEventListener(event, () => setTarget('manual', location.href))
 resumeSearch()
 showCurrentPage()

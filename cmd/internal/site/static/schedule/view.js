@@ -103,12 +103,12 @@ class ScheduleView {
 	#edit(link) {
 		// An empty text keeps its field, because a link without one opens the first example.
 		this.#link = link.get('schedule') ? link : new Link([...link.without('schedule').fields, ['schedule', '']])
-		this.#router.replace(this.#link)
 		this.#compute()
 	}
 
 	/** @param {string} protocol */
 	#chooseProtocol(protocol) {
+		this.#router.checkpoint() // The parameters are dropped.
 		const link = this.#linkUnder(protocol)
 		this.#controls = controlsOf(link, this.#controls)
 		this.#edit(link)
@@ -117,7 +117,6 @@ class ScheduleView {
 	/** @param {string} step */
 	#moveTo(step) {
 		this.#link = this.#link.with('step', step)
-		this.#router.replace(this.#link)
 		this.#draw()
 	}
 
@@ -179,6 +178,7 @@ class ScheduleView {
 		const link = this.#link, result = this.#result, problem = this.#response.result?.problem
 		const note = link.get('note') || this.#start.examples.find(example => example.text === link.get('schedule'))?.note
 		const runIndex = Math.max(0, Math.min(Number.parseInt(link.get('run')) || 1, result?.runs.length ?? 0) - 1)
+		this.#router.replace(link)
 		this.#player.show(result?.runs[runIndex]?.steps ?? [], link.get('step'))
 		render(this.#root, split(
 			h('main', {},

@@ -14,6 +14,8 @@ export class ImportDialog {
 	#redraw
 	#onImport
 	#isOpen = false
+	/** What has been pasted, which outlasts the dialog. */
+	#text = ''
 	/** @type {Task<Imported>} */
 	#task
 
@@ -45,12 +47,16 @@ export class ImportDialog {
 			await this.#task.run(options => this.#import(form, link, options))
 			form.lastElementChild?.scrollIntoView({block: 'nearest'})
 		}
+		const oninput = (/** @type {{target: HTMLInputElement}} */ event) => {
+			keepLatestSource(event)
+			this.#text = event.target.form?.querySelector('textarea')?.value ?? ''
+		}
 		const result = this.#task.stale ? undefined : this.#task.result
-		return dialog('Import a file', close, h('form', {class: 'import', onsubmit, oninput: keepLatestSource},
+		return dialog('Import a file', close, h('form', {class: 'import', onsubmit, oninput},
 			h('p', {}, 'Use a spec file, a table of round-trip times between regions, or a configuration of DBx1000, Deneva or BenchBase. ',
 				'It does not leave your computer.'),
 			input('Files', 'If a spec names a latency table, choose both.', {type: 'file', name: 'files', multiple: true}),
-			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', rows: 7, spellcheck: 'false'})),
+			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', value: this.#text, rows: 7, spellcheck: 'false'})),
 			h('div', {class: 'table-options'},
 				input('Regions to keep', 'Of a latency table, separated by commas', {type: 'text', name: 'regions', placeholder: 'All'}),
 				input('Table number', 'If the text has several tables', {type: 'number', name: 'table', min: 1, placeholder: 'Automatic'}),

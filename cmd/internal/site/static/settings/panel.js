@@ -50,14 +50,14 @@ function varySection(fields) {
 		plan.listsAllVariables = !plan.listsAllVariables
 		settings.redraw()
 	}
-	const setRuns = withValue(text => { plan.runs = Math.max(1, Math.round(Number(text))) })
+	const runs = plan.runs > 0 ? String(plan.runs) : plan.link.getAll('seed').join()
 	return h('section', {key: 'vary'},
 		h('h2', {}, h('label', {for: 'form-varied'}, 'Vary'), linkButton(plan.listsAllVariables ? 'List the usual settings' : 'List all settings', toggleAll)),
 		h('div', {class: 'fields values'},
 			[...varied, undefined].slice(0, maxVaried).map((setting, index) => variedRows(fields, setting, index)),
 			h('label', {for: 'form-seed', key: 'seed'}, ['Runs', 'Runs per value', 'Runs per pair'][varied.length]),
-			h('input', {type: 'number', min: 1, value: plan.runs || '', placeholder: plan.link.get('seed') ?? '', onchange: setRuns, ...fields.props('seed')}),
-			plan.hasUsualSeeds && fields.claim('seed'),
+			textInput(runs, text => plan.setRuns(text), {...fields.props('seed'), title: 'A number, or auto to add runs until the winner is clear'}),
+			plan.hasUsualSeeds ? fields.claim('seed') : fields.problemOf('seed'),
 		),
 	)
 }

@@ -6,6 +6,14 @@ import {splitList, valuesOf} from './settings.js'
 
 /** @import {Setting} from './api.js' */
 
+/**
+ * How the panel differs from the one that its link alone would get.
+ * @typedef {object} Layout
+ * @property {string[]} [listed] see Plan
+ * @property {string[]} [varied] the names of the settings under Vary
+ * @property {boolean} [listsAll]
+ */
+
 /** The number of controls under Vary, one for each axis of a map. Any further setting is swept in its own field. */
 export const maxVaried = 2
 
@@ -61,13 +69,28 @@ export class Plan {
 
 	set tried(all) { this.setField('vary', all.filter(one => !one.includes('=')).join(), ...all.filter(one => one.includes('='))) }
 
-	/** @param {Link} link */
-	open(link) {
+	/**
+	 * @param {Link} link
+	 * @param {Layout} layout
+	 */
+	open(link, {listed = [], varied = [], listsAll = false} = {}) {
+		const settings = this.#settings
 		this.link = link.get('command') ? link : new Link([['command', 'run'], ...link.without('view', 'command').fields])
 		this.#setVaried([])
-		this.listed = protocolsOf(this.#settings, link)
+		this.listed = [...new Set([...listed, ...protocolsOf(settings, link)])]
+		this.listsAllVariables = listsAll
 		this.#earlier.clear()
-		if (this.isComparison) this.#setVaried(this.#swept())
+		if (this.isComparison) this.#setVaried([...varied.map(name => settings.find(name)), ...this.#swept()])
+	}
+
+	/** @returns {Layout} */
+	get layout() {
+		const unless = (/** @type {string[]} */ list, /** @type {string[]} */ usual) => list.join() === usual.join() ? undefined : list
+		return {
+			listed: unless(this.listed, protocolsOf(this.#settings, this.link)),
+			varied: unless(this.varied.map(({name}) => name), this.#swept().slice(0, maxVaried).map(({name}) => name)),
+			listsAll: this.listsAllVariables,
+		}
 	}
 
 	/**
@@ -150,15 +173,18 @@ export class Plan {
 		return this.#seeds.reduce((sum, part) => sum + count(part), 0)
 	}
 
-	set runs(count) {
-		const first = BigInt(/^\d+/.exec(this.#seeds[0])?.[0] ?? 1)
-		this.setField('seed', count > 1 ? `${first}..${first + BigInt(count - 1)}` : `${first}`)
+	/** @param {string} text a number of runs, or else seeds such as auto, about which the simulator decides */
+	setRuns(text) {
+		const number = /^-?[\d.]+$|^\d+(,\d{3})+$/.test(text) ? Number(text.replaceAll(',', '')) : NaN
+		const first = BigInt(/^\d+/.exec(this.#seeds[0])?.[0] ?? 1), count = Math.round(number)
+		if (!Number.isFinite(count)) this.setField('seed', text.toLowerCase())
+		else this.setField('seed', count > 1 ? `${first}..${first + BigInt(count - 1)}` : `${first}`)
 	}
 
 	/** Reports whether the number of runs says all about the seeds. */
 	get hasUsualSeeds() {
 		const seeds = this.#seeds
-		return this.isComparison && (seeds.join() === `1..${this.runs}` || seeds.every((seed, i) => seed === `${i + 1}`))
+		return this.isComparison && (['auto', `1..${this.runs}`].includes(seeds.join()) || seeds.every((seed, i) => seed === `${i + 1}`))
 	}
 
 	/** @param {(Setting | undefined)[]} settings in order of preference */

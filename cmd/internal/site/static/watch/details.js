@@ -2,7 +2,6 @@
 
 import {commandBar, sentence} from '../lib/components.js'
 import {h} from '../lib/dom.js'
-import {copyLink} from './exercise.js'
 
 /** @import {Anchor, NoteList, Summary} from './api.js' */
 
@@ -16,7 +15,6 @@ export const details = (summary, chart, actions, reset) => h('section', {class: 
 	chart.link && h('a', {class: 'button narrow', href: `#${chart.link}`}, `${chart.text} →`),
 	h('div', {class: 'row actions'},
 		actions.map(({label, ...props}) => h('button', {type: 'button', class: 'button', ...props}, label)),
-		h('button', {type: 'button', class: 'button', disabled: !summary, onclick: () => summary && copyLink(summary.link)}, 'Share link'),
 		h('a', {href: reset}, 'Reset'),
 		h('small', {class: 'push provenance'}, summary?.provenance),
 	),

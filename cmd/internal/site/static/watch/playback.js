@@ -12,7 +12,8 @@ const sweepMs = 10_000
 const firstPosition = 0.6
 
 export class Playback {
-	#playing = !matchMedia('(prefers-reduced-motion: reduce)').matches
+	#isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
+	#playing = !this.#isStill
 	#visible = false
 	#position = this.#playing ? firstPosition : 1
 	#frame = 0
@@ -31,6 +32,17 @@ export class Playback {
 	constructor(root, onChange) {
 		this.#root = root
 		this.#onChange = onChange
+	}
+
+	/** The position of a cursor that the user has stopped or moved. Setting it to undefined changes nothing. */
+	get paused() { return this.#playing || this.#isStill && this.#position === 1 ? undefined : this.#position }
+
+	/** @param {number | undefined} position */
+	set paused(position) {
+		if (position === undefined) return
+		this.#playing = false
+		this.#schedule()
+		this.#moveTo(position)
 	}
 
 	/** @param {boolean} visible */
@@ -86,9 +98,9 @@ export class Playback {
 
 	/** @param {number} position */
 	#moveTo(position) {
-		this.#position = position
-		this.#root.style.setProperty('--now', String(position))
+		this.#position = Number(position.toFixed(4)) // It must be short enough for a link.
+		this.#root.style.setProperty('--now', String(this.#position))
 		const length = this.#axis?.length ?? 100
-		this.#clock?.replaceChildren((position * length).toFixed(length < 20 ? 1 : 0))
+		this.#clock?.replaceChildren((this.#position * length).toFixed(length < 20 ? 1 : 0))
 	}
 }

@@ -16,8 +16,10 @@ import {conflictIn} from './bars.js'
 const settleMs = 100
 
 export class Selection {
-	/** @type {{run: number, request: number, tick: number} | undefined} tick is where in its row the request was selected */
-	#selected
+	/** @type {import('./address.js').Selected | undefined} */
+	selected
+	/** The call whose answer the task has, or waits for. */
+	#requested = ''
 	#runner
 	/** @type {Task<Request>} */
 	#task
@@ -32,23 +34,30 @@ export class Selection {
 	}
 
 	/**
+	 * Asks for the history of the selected request, once its run has finished.
 	 * @param {Link} link
-	 * @param {Run} run
-	 * @param {import('./bars.js').Pick} pick
+	 * @param {Run[]} runs
 	 */
-	async select(link, {index, recording}, pick) {
-		this.#selected = {run: index, ...pick}
-		const params = {link: String(link), run: index, request: pick.request, from: recording?.timeline.from ?? 0}
-		const request = await this.#task.run(async options => {
-			await new Promise(resolve => { setTimeout(resolve, settleMs) })
-			return this.#runner.workerOf(index).call('watch.request', params, options)
+	follow(link, runs) {
+		const run = this.selected && runs[this.selected.run]
+		if (!this.selected || !run?.outcome || run.stale) return
+		const params = {link: String(link), run: run.index, request: this.selected.request, from: run.outcome.timeline.from}
+		if (JSON.stringify(params) === this.#requested) return
+		this.#requested = JSON.stringify(params)
+		// The task redraws at once, which must not happen while the view is drawing.
+		queueMicrotask(async () => {
+			const request = await this.#task.run(async options => {
+				await new Promise(resolve => { setTimeout(resolve, settleMs) })
+				return this.#runner.workerOf(run.index).call('watch.request', params, options)
+			})
+			if (request) document.querySelector('.request')?.scrollIntoView({block: 'nearest'})
 		})
-		if (request) document.querySelector('.request')?.scrollIntoView({block: 'nearest'})
 	}
 
-	clear() {
-		if (!this.#selected) return
-		this.#selected = undefined
+	/** @param {import('./address.js').Selected} [selected] */
+	select(selected) {
+		this.selected = selected && {...selected, tick: Math.floor(selected.tick)}
+		this.#requested = ''
 		this.#task.set(undefined)
 	}
 
@@ -58,8 +67,8 @@ export class Selection {
 	 * @returns {import('./timeline.js').Highlight | undefined}
 	 */
 	highlight({index}) {
-		if (this.#selected?.run !== index) return undefined
-		return {...this.#selected, blockers: this.#task.stale ? [] : this.#task.result?.blockers ?? []}
+		if (this.selected?.run !== index) return undefined
+		return {...this.selected, blockers: this.#task.stale ? [] : this.#task.result?.blockers ?? []}
 	}
 
 	/**
@@ -73,7 +82,7 @@ export class Selection {
 		const close = (/** @type {{currentTarget: Element}} */ {currentTarget}) => {
 			const rows = currentTarget.closest('.timeline')?.querySelector('.rows')
 			if (rows instanceof HTMLElement) rows.focus()
-			this.clear()
+			this.select()
 		}
 		return h('div', {class: 'request'},
 			h('div', {class: 'row'},

@@ -2,6 +2,7 @@
 
 import {protocolNamed} from '../lib/catalog.js'
 import {Link} from '../lib/link.js'
+import {StartError} from '../lib/simulator.js'
 import {Task} from '../lib/task.js'
 
 /**
@@ -50,6 +51,8 @@ export class ComparisonState {
 
 	/** Whether the link has nothing to do with previous, whose results must then not be shown. */
 	#isUnrelated = false
+	/** @type {Plan | undefined} that of the valid part of a link that was refused */
+	#remainder
 	#first
 	#runner
 	#router
@@ -73,14 +76,15 @@ export class ComparisonState {
 	/** The plan of the cards that are shown. */
 	get plan() {
 		if (this.current) return this.current.plan
+		if (this.#remainder) return this.#remainder
 		return this.#isUnrelated || this.task.refused ? this.previous.plan : withProtocolsOf(this.link, this.previous.plan)
 	}
 
 	/** The results that are shown as stale, from a change of settings until the first new run finishes. */
-	get staleOutcomes() { return this.#isUnrelated || this.current?.outcomes.some(Boolean) ? [] : this.previous.outcomes }
+	get staleOutcomes() { return this.#isUnrelated || this.#remainder || this.current?.outcomes.some(Boolean) ? [] : this.previous.outcomes }
 
 	/** Whether the cards merely hold the place of those of a link that has no plan yet. */
-	get isBlank() { return this.#isUnrelated && !this.current }
+	get isBlank() { return this.#isUnrelated && !this.current && !this.#remainder }
 
 	/** The link to which a control applies its change. A link that was refused is no basis. */
 	get base() { return !this.current && this.task.refused ? new Link(this.plan.link) : this.link }
@@ -93,11 +97,13 @@ export class ComparisonState {
 		return this.isBlank ? {theta: 0, label: name, adjustable: true} : contention
 	}
 
-	/** Shows the default comparison, and leaves the address as it is. */
+	get isDefault() { return this.link.changesTo(new Link(this.#first.plan.link)) === '' }
+
 	showDefault() {
 		this.link = new Link(this.#first.plan.link)
 		this.previous = this.current = this.#first
 		this.#isUnrelated = false
+		this.#remainder = undefined
 		this.task.set(undefined)
 		this.#runner.preload()
 	}
@@ -110,6 +116,7 @@ export class ComparisonState {
 	open(link, options) {
 		this.previous = this.#first
 		this.#isUnrelated = true
+		this.#remainder = undefined
 		this.#load(link, options)
 	}
 
@@ -138,7 +145,6 @@ export class ComparisonState {
 	async #load(link, {isFromSlider, mayChart}) {
 		this.link = link
 		this.current = undefined
-		this.#router.replace(link)
 		const suits = (/** @type {Comparison} */ comparison) => !(mayChart && comparison.plan.needsChart)
 		const cached = this.#runner.cached(link)
 		if (cached && suits(cached)) {
@@ -154,7 +160,10 @@ export class ComparisonState {
 				return
 			}
 			if (isFromSlider) await new Promise(resolve => { setTimeout(resolve, settleMs) })
-			const plan = await this.#runner.plan(link, options)
+			const plan = await this.#runner.plan(link, options).catch(async error => {
+				if (!(error instanceof StartError)) this.#remainder = await this.#planRemainder(link, options)
+				throw error
+			})
 			if (plan.needsChart && (mayChart || plan.cards.length === 0)) {
 				this.#router.redirect(link.without('view').with('command', 'run'))
 				return
@@ -169,12 +178,27 @@ export class ComparisonState {
 		})
 	}
 
+	/**
+	 * Returns the plan of a link without its invalid settings, so that a mistake does not hide the others, or an exercise.
+	 * @param {Link} link
+	 * @param {import('../lib/simulator.js').CallOptions} options
+	 */
+	async #planRemainder(link, options) {
+		const names = new Set(link.fields.map(([name]) => name).toReversed()), free = link.get('free').split(',')
+		const suspects = [...[...names].map(name => [name]), free.filter(name => name !== 'protocol'), free]
+		for (const omitted of suspects) {
+			const plan = await this.#runner.plan(link.without(...omitted), options).catch(() => options.signal?.throwIfAborted())
+			if (plan && plan.cards.length > 0) return plan
+		}
+		return undefined
+	}
+
 	/** @param {Comparison} comparison */
 	#complete(comparison) {
 		this.previous = this.current = comparison
 		this.#isUnrelated = false
 		if (!this.link.get('tour')) this.link = new Link(comparison.summary.link)
-		this.#router.replace(this.link)
+		this.#remainder = undefined
 		this.#runner.save(this.link, comparison)
 	}
 }

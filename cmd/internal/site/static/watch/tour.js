@@ -1,6 +1,6 @@
 // The tour: the user predicts the result of some runs from their timelines, and then sees their metrics.
 
-import {icon} from '../lib/components.js'
+import {icon, offerUndo} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Memo} from '../lib/session.js'
@@ -13,8 +13,10 @@ export class Tour {
 	#index = 0
 	/** @type {Map<number, number>} the user's choice for each answered question */
 	#predictions
-	/** @type {Memo<{index: number, predictions: [number, number][]}>} */
-	#progress = new Memo('tour')
+	/** @type {Memo<number>} */
+	#savedIndex = new Memo('tour question', 'localStorage')
+	/** @type {Memo<[number, number][]>} Another browser tab must not reveal the answers. */
+	#savedPredictions = new Memo('tour predictions')
 	#questions
 	#handlers
 
@@ -25,23 +27,31 @@ export class Tour {
 	constructor(questions, handlers) {
 		this.#questions = questions
 		this.#handlers = handlers
-		const progress = this.#progress.get()
-		this.#predictions = new Map(progress?.predictions)
-		if (progress && progress.index in questions) this.#index = progress.index
+		const index = this.#savedIndex.get() ?? 0
+		this.#predictions = new Map(this.#savedPredictions.get())
+		if (index in questions) this.#index = index
 	}
 
-	#saveProgress() { this.#progress.set({index: this.#index, predictions: [...this.#predictions]}) }
+	#saveProgress() {
+		this.#savedIndex.set(this.#index)
+		this.#savedPredictions.set([...this.#predictions])
+	}
+
+	/** The user's answer to the question that is shown. */
+	get prediction() { return this.active ? this.#predictions.get(this.#index) : undefined }
 
 	/**
 	 * Shows the question that a link names in its field tour, and returns the link of that question's runs. For any other
 	 * link, it closes the tour and returns undefined.
 	 * @param {Link} link
+	 * @param {number} [prediction] counts unless the user has made one, which is final
 	 */
-	open(link) {
+	open(link, prediction = -1) {
 		const index = Number(link.get('tour')) - 1
 		this.active = index in this.#questions
 		if (!this.active) return undefined
 		this.#index = index
+		if (!this.#predictions.has(index) && prediction in this.#questions[index].choices) this.#predictions.set(index, prediction)
 		this.#saveProgress()
 		return this.#linkOf(index)
 	}
@@ -124,9 +134,15 @@ export class Tour {
 	#go(index) { this.#handlers.onQuestion(this.#linkOf(index)) }
 
 	#finish() {
+		const made = this.#predictions
 		this.#index = 0
-		this.#predictions.clear()
+		this.#predictions = new Map()
 		this.#saveProgress()
 		this.#handlers.onClose()
+		if (made.size === 0) return
+		offerUndo('Your predictions have been cleared for the next tour.', () => {
+			this.#predictions = made
+			this.#go(this.#questions.length - 1)
+		})
 	}
 }

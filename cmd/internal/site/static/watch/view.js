@@ -1,15 +1,17 @@
 // The Watch view: the runs of a link side by side, as timelines with their metrics. Package webwatch is its other half.
 
 import {catalog} from '../lib/catalog.js'
-import {toast} from '../lib/components.js'
+import {copyLink, toast} from '../lib/components.js'
 import {h, messageOf, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Memo} from '../lib/session.js'
 import {loadStart} from '../lib/start.js'
 import {taskStatus} from '../lib/task.js'
+import {linkOf, stateOf} from './address.js'
+import {ExerciseDialog} from './author.js'
 import {card} from './card.js'
 import {details} from './details.js'
-import {assignmentCard, copyLink, exerciseDialog} from './exercise.js'
+import {assignmentCard} from './exercise.js'
 import {Inspector} from './inspector.js'
 import {definitions, scores} from './metrics.js'
 import {Playback} from './playback.js'
@@ -47,15 +49,15 @@ class WatchView {
 	#tour
 	/** @type {import('../settings/dialog.js').SettingsDialog | undefined} is loaded when it is first opened */
 	#settings
-	#isCreatingExercise = false
+	#author
 	/** @type {Memo<string>} */
 	#savedBeforeTour = new Memo('before the tour')
 	/** The link to which the tour returns. */
 	#beforeTour = new Link(this.#savedBeforeTour.get() ?? 'view=watch')
 	/** The link that was last opened or created. In an exercise, Reset returns to it. */
 	#opened = new Link('view=watch')
-	/** @type {Memo<{opened: string, shown: string}>} an exercise, and the link that the student has made of it */
-	#exercise = new Memo('exercise')
+	/** Whether the slider has made the last change. All its moves share one entry of the history. */
+	#isSliding = false
 
 	/**
 	 * @param {HTMLElement} root
@@ -72,21 +74,37 @@ class WatchView {
 		this.#inspector = new Inspector(runner, draw)
 		this.#selection = new Selection(runner, draw)
 		this.#sequences = new SequencesDialog(draw)
+		this.#author = new ExerciseDialog(start, {onChange: draw, onCreate: link => this.#createExercise(link)})
 		this.#tour = new Tour(start.tour, {onChange: draw, onQuestion: link => this.#ask(link), onClose: () => this.#closeTour()})
+	}
+
+	/** @returns {import('./address.js').WatchState} */
+	get #shown() {
+		return {runs: this.#state.link, start: this.#opened, prediction: this.#tour.prediction, selected: this.#selection.selected, paused: this.#playback.paused}
 	}
 
 	/** @param {Link} link */
 	open(link) {
-		this.#inspector.dismiss()
-		this.#selection.clear()
-		this.#closeDialogs()
+		const {runs, start, prediction, selected, paused} = stateOf(link)
 		scrollTo(0, 0)
-		const exercise = this.#exercise.get()
-		this.#opened = exercise?.shown === String(link) ? new Link(exercise.opened) : link
-		const question = this.#tour.open(link)
+		this.#opened = start
+		this.#isSliding = false
+		this.#playback.paused = paused
+		const question = this.#tour.open(runs, prediction)
+		this.#selection.selected = undefined
 		if (question) this.#state.open(question, {mayChart: false})
-		else if (link.without('view', 'tour').fields.length === 0) this.#state.showDefault()
-		else this.#state.open(link.without('tour'), {mayChart: true})
+		else if (runs.without('view', 'tour').fields.length === 0) this.#state.showDefault()
+		else this.#state.open(runs.without('tour'), {mayChart: true})
+		this.#selection.select(selected)
+		this.#inspector.dismiss()
+		this.#closeDialogs()
+	}
+
+	#record() {
+		const link = linkOf(this.#shown)
+		// The front page keeps its plain address until the user changes something.
+		const isFront = this.#state.isDefault && link.changesTo(this.#state.link) === '' && this.#opened.without('view').fields.length === 0
+		this.#router.replace(isFront ? this.#opened : link)
 	}
 
 	/** @param {boolean} visible */
@@ -104,29 +122,33 @@ class WatchView {
 	/** @param {Link} question */
 	#ask(question) {
 		if (!this.#tour.active) {
-			this.#beforeTour = new Link(location.hash || 'view=watch')
+			this.#beforeTour = linkOf(this.#shown)
 			this.#savedBeforeTour.set(String(this.#beforeTour))
-			this.#router.push(question)
+			this.#router.checkpoint()
 		}
 		this.open(question)
 	}
 
 	#closeTour() {
-		this.#router.replace(this.#beforeTour)
 		this.open(this.#beforeTour)
 		document.getElementById('start-tour')?.focus()
 	}
 
-	/** Ends what belongs to the runs that are shown, before a control changes them. */
-	#beforeChange() {
+	/**
+	 * Ends what belongs to the runs that are shown, before a control changes them. Back returns to those runs.
+	 * @param {{isSliding?: boolean}} options
+	 */
+	#beforeChange({isSliding = false} = {}) {
+		if (!(isSliding && this.#isSliding)) this.#router.checkpoint()
+		this.#isSliding = isSliding
 		this.#tour.active = false
-		this.#inspector.dismiss()
-		this.#selection.clear()
+		this.#selection.selected = undefined
+		queueMicrotask(() => this.#inspector.dismiss()) // It redraws, which has to wait for the change.
 	}
 
 	/** @param {string} theta */
 	#setContention(theta) {
-		this.#beforeChange()
+		this.#beforeChange({isSliding: true})
 		this.#state.setContention(theta)
 	}
 
@@ -152,25 +174,20 @@ class WatchView {
 		}
 	}
 
-	/** @param {boolean} isCreating */
-	#setCreatingExercise(isCreating) {
-		this.#isCreatingExercise = isCreating
-		this.#draw()
-	}
-
 	/** @param {Link} exercise */
 	#createExercise(exercise) {
-		this.#isCreatingExercise = false
+		this.#beforeChange()
 		this.#opened = exercise.without('digest').with('version', exercise.get('version') || catalog.version)
-		copyLink(String(this.#opened))
+		copyLink(this.#opened)
 		this.#state.show(this.#opened)
 		scrollTo(0, 0)
 	}
 
 	#draw() {
 		const state = this.#state, tour = this.#tour, {plan} = state
-		if (plan.exercise) this.#exercise.set({opened: String(this.#opened), shown: String(state.link)})
 		const runs = runsOf(state, this.#start.protocols)
+		this.#record()
+		this.#selection.follow(new Link(plan.link), runs)
 		/** @type {import('./card.js').CardContext} */
 		const context = {
 			runs,
@@ -180,9 +197,12 @@ class WatchView {
 			onProtocols: protocols => this.#setProtocols(protocols),
 			onInspect: (run, place) => this.#inspector.inspect(state.link, run, place),
 			onAnomaly: run => this.#inspector.showAnomaly(state.link, run),
-			onHover: place => this.#playback.scrub(place.x),
+			onHover: place => {
+				this.#playback.scrub(place.x)
+				this.#record()
+			},
 			selection: this.#selection,
-			onSelect: (run, pick) => pick ? this.#selection.select(state.link, run, pick) : this.#selection.clear(),
+			onSelect: (run, pick) => this.#selection.select(pick && {run: run.index, ...pick}),
 			inspection: run => this.#inspector.render(run),
 		}
 		render(this.#root, h('main', {class: state.isBlank && 'blank', 'data-state': state.task.state},
@@ -224,7 +244,9 @@ class WatchView {
 	}
 
 	#actions() {
-		const {plan, current, link} = this.#state, disabled = !current
+		const {plan, current, link} = this.#state, disabled = !current, summary = current?.summary
+		// Unlike the address of a precomputed comparison, the shared link always has a digest.
+		const share = () => summary && copyLink(linkOf({...this.#shown, runs: new Link(summary.link)}))
 		const settings = [
 			{id: 'protocols', label: 'Protocols', onclick: () => this.#openSettings('Protocols')},
 			{id: 'settings', label: 'Settings', onclick: () => this.#openSettings('Workload')},
@@ -232,7 +254,8 @@ class WatchView {
 		return [
 			...plan.isPoint ? [] : settings,
 			{id: 'follow', label: 'Follow one transaction', disabled, onclick: () => this.#sequences.open(link)},
-			{id: 'create-exercise', label: 'Create an exercise', disabled, onclick: () => this.#setCreatingExercise(true)},
+			{id: 'create-exercise', label: plan.exercise ? 'Edit the exercise' : 'Create an exercise', disabled, onclick: () => this.#author.show(new Link(plan.link))},
+			{id: 'share', label: 'Share link', disabled: !summary, onclick: share},
 		]
 	}
 
@@ -241,10 +264,7 @@ class WatchView {
 		return [
 			this.#settings?.render(link, {isEditable: name => plan.exercise?.editable.includes(name) ?? true}),
 			this.#sequences.render(),
-			this.#isCreatingExercise && exerciseDialog(this.#start, link, {
-				onCreate: exercise => this.#createExercise(exercise),
-				onClose: () => this.#setCreatingExercise(false),
-			}),
+			this.#author.render(),
 		]
 	}
 }
