@@ -28,6 +28,9 @@ type Link struct {
 	Digest   string // of all runs together; "": not run yet
 	Task            // of an exercise
 
+	// During names the phase that Watch shows. It is "" for the whole run, and changes no run and no verdict.
+	During string
+
 	point string // the index of the only run to show, when a point of a chart is selected
 }
 
@@ -69,6 +72,8 @@ func ParseLink(address string) (Link, error) {
 			fixed = append(fixed, value)
 		case "free":
 			l.Free = strings.Split(value, ",")
+		case "during":
+			l.During = value
 		case "point":
 			l.point = value
 		default:
@@ -96,6 +101,7 @@ func (l Link) String() string {
 	}
 	add := func(name, value string) { fields = append(fields, weblink.Field{Name: name, Value: value}) }
 	add("point", l.point)
+	add("during", l.During)
 	add("task", l.Text)
 	add("goal", l.Goal)
 	add("isolation", l.Isolation)

@@ -23,10 +23,13 @@ const (
 	minAftermath = time.Second
 )
 
-// FaultHorizon returns the time by which a healthy cluster has recovered from the faults of any of the runs, or 0 if
-// they have no faults.
-func FaultHorizon(runs []spec.Run) (horizon time.Duration) {
+// Horizon returns the time by which the phases of any of the runs are over, and a healthy cluster has recovered from their
+// faults. It is 0 if nothing changes over time.
+func Horizon(runs []spec.Run) (horizon time.Duration) {
 	for i := range runs {
+		if phases := runs[i].Timetable().Periods; len(phases) > 1 {
+			horizon = max(horizon, phases[len(phases)-1].To)
+		}
 		if r := &runs[i]; r.HasFaults() {
 			plan, _ := r.FaultPlan() // The spec has validated it.
 			horizon = max(horizon, plan.End()+r.Timeouts().Recovery())
@@ -35,9 +38,9 @@ func FaultHorizon(runs []spec.Run) (horizon time.Duration) {
 	return horizon
 }
 
-// recordFaults is Record for a comparison with faults. The timeline begins when the clients start, so that it has the
-// times of the fault plan.
-func recordFaults(ctx context.Context, run *spec.Run, horizon time.Duration, progress func(done, total int64)) (*Recording, error) {
+// recordWhole is Record for a comparison with a Horizon. The timeline begins when the clients start, so that it has the
+// times of the fault plan and the phases.
+func recordWhole(ctx context.Context, run *spec.Run, horizon time.Duration, progress func(done, total int64)) (*Recording, error) {
 	r := newRecording(run, 0, maxHorizons*horizon)
 	k := coarseKeeper{r, horizon, map[txnproto.ClientID]*timeline.Attempt{}}
 	for _, client := range timeline.Shown(run.Clients) {
@@ -89,7 +92,7 @@ func lengthOf(r *result.Result) time.Duration { return time.Duration(r.WarmupNS 
 
 // spanOfFaults returns a round span that shows all marks of a run, and some time after them.
 func spanOfFaults(r *result.Result) time.Duration {
-	if r.Degraded() {
+	if r.Degraded() || r.ChangesOverTime() {
 		return lengthOf(r)
 	}
 	var last time.Duration
@@ -101,7 +104,7 @@ func spanOfFaults(r *result.Result) time.Duration {
 	return (last + max(last/5, minAftermath)).Round(minAftermath / 2)
 }
 
-// A Mark is a period or an instant of a run with faults. Its times count from the start of the clients.
+// A Mark is a period or an instant of a run with faults or phases. Its times count from the start of the clients.
 type Mark struct {
 	Kind MarkKind      `json:"kind"`
 	From time.Duration `json:"from"`
@@ -113,15 +116,21 @@ type Mark struct {
 type MarkKind string
 
 const (
+	markPhase    MarkKind = "phase"
 	markFault    MarkKind = "fault"
 	markOutage   MarkKind = "outage"
 	markRecovery MarkKind = "recovery"
 )
 
-// marksOf returns the faults of a run, its outages and its recoveries.
+// marksOf returns the phases of a run, its faults, its outages and its recoveries.
 func marksOf(r *result.Result) (marks []Mark) {
+	for i := 0; i < len(r.Phases) && r.ChangesOverTime(); i++ {
+		if p := &r.Phases[i]; time.Duration(p.FromNS) < lengthOf(r) {
+			marks = append(marks, Mark{markPhase, time.Duration(p.FromNS), min(time.Duration(p.ToNS), lengthOf(r)), p.Name})
+		}
+	}
 	if !r.Faulted() {
-		return nil
+		return marks
 	}
 	period := func(kind MarkKind, name string, from, to int64) Mark {
 		until := units.Time(to)
@@ -143,7 +152,7 @@ func marksOf(r *result.Result) (marks []Mark) {
 	return marks
 }
 
-// alignFaults is Align for a comparison with faults. All timelines show what any of them needs.
+// alignFaults is Align for a comparison with a Horizon. All timelines show what any of them needs.
 func alignFaults(spans []time.Duration, results []*result.Result) (aligned []time.Duration) {
 	var needed time.Duration
 	for _, r := range results {

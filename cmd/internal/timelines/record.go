@@ -23,7 +23,7 @@ const (
 	maxAttempts = 50_000
 )
 
-// A Recording is a run with the attempts that its timeline shows. Without faults, it begins after the warm-up that
+// A Recording is a run with the attempts that its timeline shows. Without faults or phases, it begins after the warm-up that
 // the run was given, even if the run has extended that.
 type Recording struct {
 	timeline.Stretch
@@ -35,12 +35,15 @@ type Recording struct {
 }
 
 // Record executes runs[i]. Its timeline is long enough for the given number of uncontended transactions in a row or,
-// if any of the runs has faults, for those and the recovery. progress receives the completed fraction.
-func Record(ctx context.Context, runs []spec.Run, i, transactions int, progress func(float64)) (*Recording, error) {
+// if the runs have a Horizon, for that. phase is one of their Phases, or "". progress receives the completed fraction.
+func Record(ctx context.Context, runs []spec.Run, i int, phase string, transactions int, progress func(float64)) (*Recording, error) {
 	run := &runs[i]
 	report := func(done, total int64) { progress(float64(done) / float64(max(total, 1))) }
-	if horizon := FaultHorizon(runs); horizon > 0 {
-		return recordFaults(ctx, run, horizon, report)
+	if phase != "" {
+		return recordPhase(ctx, run, phase, transactions, report)
+	}
+	if horizon := Horizon(runs); horizon > 0 {
+		return recordWhole(ctx, run, horizon, report)
 	}
 	r := newRecording(run, run.Warmup, run.MaxVirtualTime) // The span depends on the result, so it is shortened afterwards.
 	var err error
@@ -153,8 +156,8 @@ func (r *Recording) suitableSpan(transactions int) time.Duration {
 
 // Align returns the spans to show of several recordings. They all get the shortest one, unless that would show too
 // little of a slow run. No span extends beyond the measurement.
-func Align(spans []time.Duration, results []*result.Result) []time.Duration {
-	if slices.ContainsFunc(results, (*result.Result).Faulted) {
+func Align(spans []time.Duration, results []*result.Result, phase string) []time.Duration {
+	if phase == "" && slices.ContainsFunc(results, func(r *result.Result) bool { return r.Faulted() || r.ChangesOverTime() }) {
 		return alignFaults(spans, results)
 	}
 	shortest, window := slices.Min(spans), time.Duration(1)

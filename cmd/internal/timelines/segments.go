@@ -39,7 +39,7 @@ type Segment [3]int
 func (r *Recording) Segments() Segments {
 	clients := timeline.Shown(r.Run.Clients)
 	s := Segments{From: time.Duration(r.From), Rows: len(clients), Ticks: ticks}
-	if r.Result != nil {
+	if r.Result != nil && r.From == 0 { // The marks count from the start of the clients.
 		s.Marks = marksOf(r.Result)
 	}
 	tick := func(t event.Time) int {

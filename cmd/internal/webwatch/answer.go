@@ -13,9 +13,9 @@ import (
 	"interleave/txnproto/history"
 )
 
-func conclude(results []*result.Result) (conclusions []*rank.Conclusion) {
+func conclude(results []*result.Result, class string) (conclusions []*rank.Conclusion) {
 	for _, m := range plot.Main {
-		conclusions = append(conclusions, rank.Conclude(m.By, results))
+		conclusions = append(conclusions, rank.Conclude(m.By.OfClass(class), results))
 	}
 	return conclusions
 }

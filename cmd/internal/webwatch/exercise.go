@@ -114,6 +114,9 @@ func gradeOf(o *opened, results []*result.Result) *Grade {
 	var changes, weaknesses []string
 	for i, isolation := range e.Isolation {
 		card := CardGrade{Text: "Goal met", Tone: toneBad, Values: webtext.Browser.Render(e.Runs[i].Values)}
+		if o.link.During != "" { // The card has the values of the phase.
+			card.Values = "in the whole run, " + card.Values
+		}
 		switch verdict := e.Runs[i].Verdict; {
 		case verdict == gate.Missed:
 			card.Text = "Goal not met"

@@ -144,7 +144,7 @@ func TestAnswerHasTheCaveatsOfEveryMetric(t *testing.T) {
 	results := fake.RareClassStarves(`"rate":1000,"clients":24`)
 	results[0].Breakdown[wire.PartAdmission], results[0].Breakdown[wire.PartNetwork] = 1e9, 1e9
 	fake.AddFault(results[1], result.Availability{})
-	sentences, caveats := answer(nil, conclude(results))
+	sentences, caveats := answer(nil, conclude(results, "all"))
 	if !strings.HasPrefix(sentences[0].String(), "Client limit: under 2pl") || len(caveats) != 1 || !strings.Contains(caveats[0], "of class long is 10") {
 		t.Errorf("got %v with %q", sentences, caveats)
 	}

@@ -23,7 +23,7 @@ type conflictParams struct {
 	Place *conflict.Place `json:"place,omitempty"` // nil leaves the choice of a conflict open
 }
 
-// zoom narrows the period to the surroundings of the place. A timeline with faults has too many attempts to record them all.
+// zoom narrows the period to the surroundings of the place. The timeline of a whole run has too many attempts to record them all.
 func (p *conflictParams) zoom() {
 	at := p.From + time.Duration(p.Place.X*float64(p.Span))
 	p.Span = max(p.Span/10, 1)
@@ -40,7 +40,7 @@ func findConflicts(ctx context.Context, params conflictParams) (*conflict.Candid
 	if err := conflict.Check(&o.runs[params.Run]); err != nil {
 		return nil, err
 	}
-	if params.Place != nil && timelines.FaultHorizon(o.runs) > 0 {
+	if params.Place != nil && o.horizon() > 0 {
 		params.zoom()
 	}
 	r, err := timelines.Replay(ctx, &o.runs[params.Run], params.From, params.Span)

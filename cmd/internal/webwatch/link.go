@@ -3,10 +3,12 @@ package webwatch
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"interleave/cmd/internal/live"
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/weblink"
+	"interleave/reports/analysis/metric"
 	"interleave/sim/spec"
 )
 
@@ -30,8 +32,29 @@ func open(address string) (*opened, error) {
 	}
 	fields, _ := weblink.Parse(address) // ParseLink has accepted it.
 	o := &opened{link: link, isPoint: weblink.Value(fields, "point") != ""}
-	o.spec, o.runs, err = link.Open()
-	return o, err
+	if o.spec, o.runs, err = link.Open(); err != nil {
+		return nil, err
+	}
+	if !slices.Contains(timelines.Phases(o.runs), link.During) { // The user has changed the phases.
+		o.link.During = ""
+	}
+	return o, nil
+}
+
+// class returns the requests whose metrics the cards show.
+func (o *opened) class() string {
+	if o.link.During == "" {
+		return metric.All
+	}
+	return metric.PhasePrefix + o.link.During
+}
+
+// horizon returns the time that the timelines cover, or 0 if they show only a sample of their runs.
+func (o *opened) horizon() time.Duration {
+	if o.link.During != "" {
+		return 0
+	}
+	return timelines.Horizon(o.runs)
 }
 
 // openRun is open for a call about one of the timelines.

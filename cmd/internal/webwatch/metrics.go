@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/render/plot"
@@ -35,7 +34,7 @@ type Reading struct {
 // cardMetrics says how a card shows each measure of plot.Main.
 var cardMetrics = map[plot.Measure]struct {
 	words Metric
-	read  func(*result.Result) Reading
+	read  func(r *result.Result, class string, value result.Interval) Reading
 }{
 	plot.Throughput: {Metric{"Throughput", "txn/s", "commits per second"}, throughputReading},
 	plot.AbortRate:  {Metric{"Abort rate", "Aborts", "share of attempts that abort"}, abortsReading},
@@ -50,19 +49,26 @@ func metrics() (all []Metric) {
 	return all
 }
 
-func readingsOf(r *result.Result) (all []Reading) {
+// readingsOf returns the metrics of all requests, or of those of a phase.
+func readingsOf(r *result.Result, class string) (all []Reading) {
 	for _, m := range plot.Main {
-		all = append(all, cardMetrics[m].read(r))
+		value, defined := r.Estimate(class, m.By.Metric().Name)
+		reading := Reading{Text: "–", Detail: "No request finished."}
+		if defined {
+			reading = cardMetrics[m].read(r, class, value)
+			reading.Value = value.Mean
+		} else if m == plot.Starvation && runset.StarvedUndefined(class, r) {
+			reading.Detail = "The run is too short for transactions to starve."
+		}
+		all = append(all, reading)
 	}
 	return all
 }
 
-var nothingFinished = Reading{Text: "–", Detail: "No request finished."}
-
-func throughputReading(r *result.Result) Reading {
-	out := Reading{Value: r.Throughput, Text: units.Rate(r.Throughput), Unit: "txn/s"}
-	if i := r.Confidence.Throughput; i.Known() {
-		out.Detail = "95% confidence interval: ±" + units.Rate(i.Half) + " txn/s"
+func throughputReading(r *result.Result, _ string, value result.Interval) Reading {
+	out := Reading{Text: units.Rate(value.Mean), Unit: "txn/s"}
+	if value.Known() {
+		out.Detail = "95% confidence interval: ±" + units.Rate(value.Half) + " txn/s"
 	}
 	if steady.Of(r).NotSteady() {
 		out.Text, out.Detail = prose.UnsteadyMark+out.Text, "The run is too short, or not in steady state."
@@ -70,39 +76,31 @@ func throughputReading(r *result.Result) Reading {
 	return out
 }
 
-func abortsReading(r *result.Result) Reading {
-	if r.FinishedAttempts() == 0 {
-		return nothingFinished
-	}
-	return Reading{Value: r.AbortRatio, Text: units.Share(r.AbortRatio), Detail: units.Quantity(r.AbortedAttempts, "attempt", "attempts") + " aborted"}
+func abortsReading(r *result.Result, class string, value result.Interval) Reading {
+	return Reading{Text: units.Share(value.Mean), Detail: units.Quantity(r.MeasuredClass(class).Aborted, "attempt", "attempts") + " aborted"}
 }
 
-func latencyReading(r *result.Result) Reading {
-	if r.Committed == 0 {
-		return nothingFinished
-	}
-	text, unit, _ := strings.Cut(units.Time(r.Latency.P99NS), " ")
-	return Reading{Value: float64(r.Latency.P99NS), Text: text, Unit: unit, Detail: "median: " + units.Time(r.Latency.P50NS)}
+func latencyReading(r *result.Result, class string, value result.Interval) Reading {
+	text, unit, _ := strings.Cut(units.Time(int64(value.Mean)), " ")
+	return Reading{Text: text, Unit: unit, Detail: "median: " + units.Time(r.MeasuredClass(class).Latency.P50NS)}
 }
 
-// starvedReading returns the starved share, and names the class that has it. The runs choose their own lengths, so only a share can be
-// compared.
-func starvedReading(r *result.Result) Reading {
-	runs := []*result.Result{r}
-	if runset.StarvedUndefined(metric.All, r) {
-		return Reading{Text: "–", Detail: "The run is too short for transactions to starve."}
+// starvedReading names the class that has the share. The runs choose their own lengths, so only a share can be compared.
+func starvedReading(r *result.Result, class string, value result.Interval) Reading {
+	out, m, of := Reading{Text: units.Share(value.Mean)}, plot.Starvation.In(class).By.Metric(), ""
+	if m.OfWorstClass() {
+		out.Worst = worstRequest(r)
+		if worst := runset.WorstClass([]*result.Result{r}); worst != "" && r.HasClasses() {
+			class, of = worst, " of class "+worst
+		}
 	}
-	class, of := metric.All, ""
-	if worst := runset.WorstClass(runs); worst != "" && r.HasClasses() {
-		class, of = worst, " of class "+worst
-	}
-	k, share := r.MeasuredClass(class), result.StarvedMetric.Value(r, metric.All)
-	detail := units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "transaction", "transactions") + of
+	k := r.MeasuredClass(class)
+	out.Detail = units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "transaction", "transactions") + of
 	if slowest := runset.SlowestVictim(class, r); slowest > 0 {
-		detail += "; the slowest took " + units.Time(slowest)
+		out.Detail += "; the slowest took " + units.Time(slowest)
 	}
-	if why := runtext.Hidden(result.StarvedMetric.Metric, r); why != "" {
-		detail += "; " + why
+	if why := runtext.Hidden(m, r); why != "" {
+		out.Detail += "; " + why
 	}
-	return Reading{Value: share, Text: units.Share(share), Detail: detail, Worst: worstRequest(r)}
+	return out
 }

@@ -28,8 +28,11 @@ type Plan struct {
 	// Protocols are the values of the setting protocol. The list is empty if the cards cannot switch to others.
 	Protocols []string `json:"protocols"`
 	IsPoint   bool     `json:"isPoint"` // the link selects one run of a sweep
-	// HasFaults reports that the timelines begin with the warm-up and cover the faults, so that they have no preview.
-	HasFaults bool `json:"hasFaults"`
+	// ChangesOverTime reports that the runs have faults or phases, so that their timelines have no preview.
+	ChangesOverTime bool `json:"changesOverTime"`
+	// Phases names those that the cards can show in place of the whole runs, and During the one that they show, if any.
+	Phases []string `json:"phases"`
+	During string   `json:"during"`
 	// Chart leads to the Experiment view. Its Link is "" if no chart applies.
 	Chart    Anchor      `json:"chart"`
 	Rows     string      `json:"rows"` // says what a row of a timeline is
@@ -70,12 +73,12 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 	p.Exercise, p.Rows = assignmentOf(o), describeRows(o.runs)
 	hasRules := slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return o.spec.Texts(name) != nil })
 	canSwitch := !o.isPoint && !hasRules && p.Exercise.allows("protocol")
-	horizon := timelines.FaultHorizon(o.runs) // The faults of any run lengthen every timeline.
-	p.HasFaults = horizon > 0
+	horizon := timelines.Horizon(o.runs) // The faults of any run lengthen every timeline.
+	p.ChangesOverTime, p.Phases, p.During = horizon > 0, timelines.Phases(o.runs), o.link.During
 	for i, differences := range timelines.Differences(o.runs, nil) {
 		r := &o.runs[i]
 		p.Cards = append(p.Cards, Card{
-			Key: fmt.Sprint(r.Command(), " ", horizon), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
+			Key: fmt.Sprint(r.Command(), " ", horizon, p.During), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
 		})
 		if canSwitch && !slices.Contains(p.Protocols, r.Protocol) {
 			p.Protocols = append(p.Protocols, r.Protocol)
@@ -105,6 +108,9 @@ func contentionOf(o *opened) Contention {
 	c := Contention{Label: webtext.SettingLabel("theta"), Adjustable: !o.isPoint && hasSkew(o)}
 	if theta, ok := commonSkew(o.runs); ok {
 		c.Label += ": " + theta
+		if shown, same := commonSkew(timelines.RunsDuring(o.runs, o.link.During)); !same || shown != theta {
+			c.Label += ", unless a phase sets it"
+		}
 		c.Theta, _ = strconv.ParseFloat(theta, 64) // The spec has parsed it.
 	}
 	return c

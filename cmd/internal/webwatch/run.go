@@ -49,16 +49,24 @@ func run(ctx context.Context, params runParams, progress webapi.Progress) (*Outc
 	if err != nil {
 		return nil, err
 	}
-	recording, err := timelines.Record(ctx, o.runs, params.Run, transactionsInRow, progress)
+	recording, err := timelines.Record(ctx, o.runs, params.Run, o.link.During, transactionsInRow, progress)
 	if err != nil {
 		return nil, err
 	}
 	r := recording.Result
 	encoded, err := webresult.Encode(r)
-	return &Outcome{
-		Readings: readingsOf(r), Findings: findingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
+	out := &Outcome{
+		Readings: readingsOf(r, o.class()), Findings: findingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
 		Timeline: recording.Segments(), Axis: axisOf(recording.Span()), Finished: Finished{encoded, recording.Span()},
-	}, err
+	}
+	if o.link.During != "" { // A phase has only the readings.
+		const whole = " in the whole run"
+		out.Overhead.Text += whole
+		for i := range out.Findings {
+			out.Findings[i].Title += whole
+		}
+	}
+	return out, err
 }
 
 type previewParams struct {

@@ -82,10 +82,10 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 	}
 	s.Provenance, s.Differs = describeProvenance(o.link, results)
 
-	conclusions := conclude(results)
-	s.Answer, s.Caveats = answer(o.runs, conclusions)
+	conclusions := conclude(results, o.class())
+	s.Answer, s.Caveats = answer(timelines.RunsDuring(o.runs, o.link.During), conclusions)
 	differences, own := timelines.Differences(o.runs, results), runtext.OwnSettingsAmong(results)
-	for i, span := range timelines.Align(spans, results) {
+	for i, span := range timelines.Align(spans, results, o.link.During) {
 		variant := strings.TrimSpace(describeSettings(differences[i]) + own[i].Qualifier)
 		s.Cards = append(s.Cards, Standing{Variant: variant, Axis: axisOf(span), Leads: leads(results[i], conclusions)})
 	}

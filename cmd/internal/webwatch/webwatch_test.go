@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/timelines"
+	"interleave/cmd/internal/webresult"
 	"interleave/cmd/internal/webtext"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -258,5 +259,30 @@ func TestBrowserIsNotToldToPassFlags(t *testing.T) {
 		if want := "“" + webtext.SettingLabel(setting); flag.MatchString(text) || !strings.Contains(text, want) {
 			t.Errorf("%s: want %s and no flag in: %s", settings, want, text)
 		}
+	}
+}
+
+func TestEachPhaseCanBeWatched(t *testing.T) {
+	const link = "protocol=2pl,occ&distribution=zipfian&theta=0.3&replication=quorum&warmup=50ms&phases=calm:300ms%3Bsale:300ms:theta=0.99,read=0.2"
+	whole, calm, sale := mustCompare(t, link), mustCompare(t, link+"&during=calm"), mustCompare(t, link+"&during=sale")
+	marks := whole.Outcomes[0].Timeline.Marks
+	if !slices.Equal(whole.Plan.Phases, []string{"calm", "sale"}) || len(marks) != 2 || marks[1].Text != "sale" || whole.Summary.Cards[0].Axis.Span != 600*time.Millisecond {
+		t.Errorf("the whole run has the phases %q, the marks %v and the axis %+v", whole.Plan.Phases, marks, whole.Summary.Cards[0].Axis)
+	}
+	if got := answerText(whole) + answerText(sale); strings.Contains(got, "theta 0.3") || !strings.Contains(answerText(sale), "theta 0.99") {
+		t.Errorf("got %q", got)
+	}
+	for i, c := range []*Comparison{calm, sale} {
+		r, _ := webresult.Decode(c.Outcomes[1].Finished.Result)
+		p, o := r.Phases[i], c.Outcomes[1]
+		if from := int64(o.Timeline.From); o.Readings[1].Value != p.AbortRatio || from < p.FromNS || from+int64(o.Axis.Span) > p.ToNS || o.Timeline.Work == nil {
+			t.Errorf("phase %s has %+v, and a timeline from %v", p.Name, o.Readings, o.Timeline.From)
+		}
+		if !strings.Contains(c.Summary.Link, "during="+p.Name) || c.Plan.Cards[0].Key == whole.Plan.Cards[0].Key {
+			t.Errorf("phase %s has the link %s and the key of the whole run", p.Name, c.Summary.Link)
+		}
+	}
+	if p := mustPlan(t, small+"&during=sale"); p.During != "" || strings.Contains(p.Link, "during") {
+		t.Errorf("without phases: %+v", p)
 	}
 }

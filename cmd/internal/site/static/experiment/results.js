@@ -201,7 +201,11 @@ function answer(view, map) {
 	const tables = (map?.tables ?? Tables).map(t => t.Rows.length > 0 && table(t, view))
 	// With a pixel of width for each character, the caveats are about as high as a table.
 	const caveats = Caveats.length > 0 && h('div', {class: 'caveats', style: `flex-basis: ${Caveats.join('').length}px`}, Caveats.map(paragraph))
-	return h('div', {class: 'card answer'}, map ? [map.picture, h('div', {class: 'beside'}, map.details, tables, caveats)] : [tables, caveats])
+	// A table goes below a map, because it would be cut off beside it.
+	const hasTable = tables.some(Boolean)
+	return h('div', {class: 'card answer'},
+		map && [map.picture, h('div', {class: 'beside'}, map.details, !hasTable && caveats)],
+		hasTable || !map ? [tables, caveats] : undefined)
 }
 
 /**

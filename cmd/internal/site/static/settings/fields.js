@@ -7,7 +7,7 @@ import {valuesOf} from './settings.js'
 /** @import {Problem, Setting} from './api.js' */
 
 /** The fields of a link that the panel neither shows nor lists. */
-const hiddenFields = ['command', 'view', 'chart', 'point', 'version', 'digest']
+const hiddenFields = ['command', 'view', 'chart', 'point', 'during', 'version', 'digest']
 
 /**
  * Fields makes the inputs for one drawing of the panel. It records which fields of the link have one, so that the panel

@@ -170,7 +170,9 @@ export interface Plan {
 	contention: Contention
 	protocols: Array<string>
 	isPoint: boolean
-	hasFaults: boolean
+	changesOverTime: boolean
+	phases: Array<string>
+	during: string
 	chart: Anchor
 	rows: string
 	exercise?: Assignment

@@ -63,8 +63,11 @@ export function scores({runs, metrics, disclosure: {concealed}, onSelect}) {
 	))
 }
 
-/** @param {Context['metrics']} metrics */
-export const definitions = metrics => h('ul', {class: 'terms note'},
-	h('li', {}, 'Over the whole run:'),
+/**
+ * @param {Context['metrics']} metrics
+ * @param {string} phase "" for the whole run
+ */
+export const definitions = (metrics, phase) => h('ul', {class: 'terms note'},
+	h('li', {}, phase ? `In phase ${phase}:` : 'Over the whole run:'),
 	metrics.map(({name, meaning}) => h('li', {}, h('b', {}, `${name}:`), ` ${meaning}`)),
 )

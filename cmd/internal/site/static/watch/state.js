@@ -93,7 +93,8 @@ export class ComparisonState {
 	get contention() {
 		const name = 'Zipfian skew (theta)'
 		const {contention} = this.plan, theta = this.current ? undefined : skewOf(this.base)
-		if (theta !== undefined) return {theta: Number(theta), label: `${name}: ${theta}`, adjustable: this.isBlank || contention.adjustable}
+		const remark = this.isBlank ? '' : contention.label.replace(/^[^,]*/, '') // Without it, the slider would shift while it is dragged.
+		if (theta !== undefined) return {theta: Number(theta), label: `${name}: ${theta}${remark}`, adjustable: this.isBlank || contention.adjustable}
 		return this.isBlank ? {theta: 0, label: name, adjustable: true} : contention
 	}
 
@@ -169,7 +170,7 @@ export class ComparisonState {
 				return
 			}
 			// Other settings may call for another axis, which only their results tell.
-			const previewAxis = mayChart || plan.hasFaults || this.previous.plan.hasFaults ? undefined : this.previous.summary.cards[0].axis
+			const previewAxis = mayChart || plan.changesOverTime || this.previous.plan.changesOverTime ? undefined : this.previous.summary.cards[0].axis
 			this.#complete(await this.#runner.run(link, plan, {...options, previewAxis}, partial => {
 				if (options.signal.aborted) return
 				this.current = partial

@@ -74,6 +74,7 @@ const maxListedMarks = 4
 
 /** @param {Mark[]} marks */
 function markList(marks) {
+	if (marks.length === 0) return undefined
 	const list = h('ul', {class: 'marks'}, marks.map(({kind, text}) => h('li', {}, h('i', {class: kind}), text)))
 	return marks.length > maxListedMarks ? h('details', {class: 'marks'}, h('summary', {}, 'Faults and outages'), list) : list
 }
@@ -107,10 +108,11 @@ export function timeline(recording, axis, label, {highlight, onSelect, onHover})
 		h('div', {class: 'rows', style: `--rows: ${segments.rows}`, ...control, ...events},
 			h('svg', {'aria-hidden': true, viewBox, preserveAspectRatio: 'none'}, pathsOf(segments, scale), highlight && outlines(segments, scale, highlight)),
 			!highlight && h('div', {class: 'future'}),
-			segments.marks.map(({kind, from, to}) => h('i', {class: kind, style: `--from: ${from / axis.span}; --to: ${to / axis.span}`})),
+			segments.marks.map(({kind, from, to, text}) =>
+				h('i', {class: kind, style: `--from: ${from / axis.span}; --to: ${to / axis.span}`}, kind === 'phase' && h('b', {}, text))),
 		),
 		h('p', {class: 'axis note', 'aria-hidden': true}, axis.ticks.map(tick => h('span', {style: `--at: ${tick.at}`}, tick.text))),
-		segments.marks.length > 0 && markList(segments.marks),
+		markList(segments.marks.filter(({kind}) => kind !== 'phase')),
 	]
 }
 

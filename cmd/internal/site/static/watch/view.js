@@ -208,11 +208,12 @@ class WatchView {
 		render(this.#root, h('main', {class: state.isBlank && 'blank', 'data-state': state.task.state},
 			this.#heading(),
 			h('div', {class: 'card drive'}, slider(state.contention, theta => this.#setContention(theta)), this.#playback.render(sharedAxis(runs))),
+			this.#phases(),
 			this.#answer(),
 			scores(context),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(showsUnfinished), !tour.active),
-			definitions(context.metrics),
+			definitions(context.metrics, plan.during),
 			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? this.#opened.href : '#view=watch'),
 			this.#dialogs(),
 		))
@@ -230,6 +231,16 @@ class WatchView {
 			this.#tour.invitation(),
 			this.#tour.startButton('link'),
 		)
+	}
+
+	#phases() {
+		const state = this.#state, {phases, during} = state.plan
+		const show = (/** @type {string} */ phase) => {
+			this.#beforeChange()
+			state.show(phase ? state.base.with('during', phase) : state.base.without('during'))
+		}
+		return phases.length > 0 && h('div', {class: 'segments phases', role: 'group', 'aria-label': 'Phase'}, ['', ...phases].map(phase =>
+			h('button', {type: 'button', 'aria-pressed': phase === during, onclick: () => show(phase)}, phase ? `Phase ${phase}` : 'Whole run')))
 	}
 
 	#answer() {
