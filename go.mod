@@ -14,6 +14,7 @@ require (
 	github.com/hashicorp/go-hclog v1.6.3
 	github.com/hashicorp/raft v1.7.3
 	github.com/hashicorp/raft-boltdb/v2 v2.3.1
+	github.com/kljensen/snowball v0.10.0
 	github.com/landlock-lsm/go-landlock v0.10.1
 	github.com/pgplex/pgparser v0.2.0
 	github.com/prometheus/procfs v0.20.1

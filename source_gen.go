@@ -71,6 +71,7 @@ import "embed"
 //go:embed internal/base/shell/*[^_]????.go internal/base/shell/*[^t].go
 //go:embed internal/base/surge/*[^_]????.go internal/base/surge/*[^t].go
 //go:embed internal/base/tempdir/*[^_]????.go internal/base/tempdir/*[^t].go
+//go:embed internal/base/textindex/*[^_]????.go internal/base/textindex/*[^t].go
 //go:embed internal/base/units/*[^_]????.go internal/base/units/*[^t].go
 //go:embed internal/base/userbug/*[^_]????.go internal/base/userbug/*[^t].go
 //go:embed internal/base/vary/*[^t].go

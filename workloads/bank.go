@@ -53,7 +53,7 @@ var bankInfo = Info{
 				Needs: []*txnproto.ParamNeed{param.Not("audit", "0")},
 			},
 			needing(txnShardsParam("shards per transaction (at most 2 for a transfer), starting with the client's home shard, which has the payer; 0 = draw from all accounts"), param.SeveralShards),
-			remoteParam("multi-shard transactions"),
+			remoteParam("distributed, cross-shard transactions"),
 		},
 		keyParams("uniform"),
 		[]txnproto.Param{valueBytesParam(100), opThinkParam("0s")},

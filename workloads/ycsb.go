@@ -76,7 +76,7 @@ var ycsbInfo = Info{
 				Needs: []*txnproto.ParamNeed{needsSeveralOps},
 			},
 			needing(txnShardsParam("shards per transaction (at most all), starting with the client's home shard; keys are drawn per shard; 0 = draw from all keys"), param.SeveralShards),
-			remoteParam("multi-shard transactions"),
+			remoteParam("distributed, cross-shard transactions"),
 			needing(waitParam("block"), param.Conflicts),
 			{Name: "undo", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that roll back to a savepoint once and repeat their second half"},
 			{Name: "rollback", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that end in an application rollback instead of a commit"},

@@ -83,7 +83,9 @@ func (d *document) sections() []Section {
 	for block := d.root.FirstChild(); block != nil; block = block.NextSibling() {
 		heading, ok := block.(*ast.Heading)
 		if !ok {
-			sections[len(sections)-1].Text += d.plainText(block) + "\n"
+			last := &sections[len(sections)-1]
+			last.Text += d.plainText(block) + "\n"
+			last.Definitions = append(last.Definitions, d.definitions(block)...)
 			continue
 		}
 		title := d.plainText(heading)
@@ -95,6 +97,26 @@ func (d *document) sections() []Section {
 		sections = append(sections, Section{Level: heading.Level, Heading: title, URL: urlOf(d.file) + "#" + anchor})
 	}
 	return sections
+}
+
+// definitions returns those in a list or a table.
+func (d *document) definitions(block ast.Node) (all []Definition) {
+	for line := block.FirstChild(); line != nil; line = line.NextSibling() {
+		if line.Kind() != ast.KindListItem && line.Kind() != tableast.KindTableRow || !line.HasChildren() {
+			continue
+		}
+		switch first := line.FirstChild().FirstChild().(type) {
+		case *ast.Emphasis:
+			if term, ok := strings.CutSuffix(d.plainText(first), ":"); ok {
+				all = append(all, Definition{term, d.plainText(line), false})
+			}
+		case *ast.CodeSpan:
+			if name := d.plainText(first); line.Kind() == tableast.KindTableRow && !strings.ContainsAny(name, "=(?") {
+				all = append(all, Definition{name, d.plainText(line), true})
+			}
+		}
+	}
+	return all
 }
 
 var punctuation = regexp.MustCompile(`[^\pL\d _-]`)

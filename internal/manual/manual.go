@@ -1,4 +1,4 @@
-// Package manual renders the Markdown of the manual as HTML, for the web UI.
+// Package manual renders the Markdown of the manual as HTML, for the web UI, and indexes it for searches.
 //
 // docs/README.md is the table of contents. Each of its sections is a part of the manual, and the link that starts each
 // list item names a page. The pages keep their directories and GitHub's names for anchors, so the same links work in a
@@ -51,6 +51,14 @@ type Section struct {
 	Heading string
 	URL     string
 	Text    string // without markup, with one line for each paragraph, list item or row of a table
+	// Definitions are the list items that start with a term in bold and a colon, and the rows that start with a name in code.
+	Definitions []Definition
+}
+
+// Definition is a line of a section's text that explains one term.
+type Definition struct {
+	Term, Text string
+	IsRow      bool
 }
 
 // Render renders the manual of a module's source tree.

@@ -32,8 +32,8 @@ func TestRender(t *testing.T) {
 		t.Errorf("the groups have the titles %q and %q", a, b)
 	}
 	want := []Section{
-		{1, "The first guide", "manual/guides/first.html#the-first-guide", "See below, the contents and Go.\n\n"},
-		{2, "2. Run --out, then stop", "manual/guides/first.html#2-run---out-then-stop", "$ simulate > a\n\nFlag · Use\na|b · p99 < 5 or more\n"},
+		{1, "The first guide", "manual/guides/first.html#the-first-guide", "See below, the contents and Go.\n\n", nil},
+		{2, "2. Run --out, then stop", "manual/guides/first.html#2-run---out-then-stop", "$ simulate > a\n\nFlag · Use\na|b · p99 < 5 or more\n", []Definition{{"a|b", "a|b · p99 < 5 or more", true}}},
 	}
 	if diff := cmp.Diff(want, guide.Sections); diff != "" {
 		t.Error(diff)

@@ -35,7 +35,7 @@ const (
 func networkField() Field {
 	return networkValued(Field{
 		Name: networkName, Group: groupCluster, alternatives: otherNetworks, Choices: networkNames, Times: true,
-		help: message.Sprintf("network preset%v, CSV or Markdown file of round-trip times between zones in ms (FILE:a+b selects zones), or one-way message latency (distribution)", seeList("networks")),
+		help: message.Sprintf("network preset%v, CSV or Markdown file of round-trip times (RTT) between zones in ms (FILE:a+b selects zones), or one-way message latency (distribution)", seeList("networks")),
 	}, func(r *Run) *string { return &r.Network })
 }
 

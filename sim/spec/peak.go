@@ -20,7 +20,7 @@ func clientsField() Field {
 	f := intField(Field{
 		Name: "clients", Group: groupClients, alternatives: usualValues, Min: 1, Max: maxClients, load: true,
 		keyword: result.PeakLoad,
-		Help:    "number of clients, each running one request at a time, or peak for the number with the highest throughput; in an open loop, the maximum number of requests in service",
+		Help:    "number of concurrent clients (threads, terminals, connections or users), each running one request at a time, or peak for the number with the highest throughput; in an open loop, the maximum number of requests in service",
 	}, func(r *Run) *int { return &r.Clients })
 	setNumber, getNumber := f.set, f.get
 	f.set = func(r *Run, s string) error {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/input"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
@@ -91,6 +92,9 @@ func unknownName(field, name string, known []string) error {
 	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
 		return message.ErrorIn("protocol", "%q is unknown: want %v", name, known)
 	}
+	if variant := variantNamed(field, name); variant != nil {
+		return message.ErrorIn(field, "%q is unknown: want %v", name, variant)
+	}
 	hint := names.Suggestion(name, known)
 	if full := names.Unsimulated(name); full != "" && field == "protocol" {
 		hint = " (" + full + " is not built in)"
@@ -100,6 +104,35 @@ func unknownName(field, name string, known []string) error {
 		want = message.Sprintf("%v%v", want, message.CommandLineOnly(", or a protocol that --"+protofile.Flag+" supplies"))
 	}
 	return message.ErrorIn(field, "%q is unknown%s: want one of %v", name, hint, want)
+}
+
+// variantNamed reads a name such as ycsb-a or postgres-serializable as a workload or a protocol, followed by a choice of
+// one of its parameters. It returns nil for any other name. Suggesting only the first part would lose the second.
+func variantNamed(field, name string) message.Message {
+	owners, paramsOf, setting := workloadNames(), workloadParams, "workload-param"
+	if field == "protocol" {
+		owners, setting = protocolNames(), "param"
+		paramsOf = func(owner string) []txnproto.Param {
+			p, _ := txnproto.ProtocolNamed(owner) // It is registered.
+			return p.Params
+		}
+	} else if field != "workload" {
+		return nil
+	}
+	for _, owner := range owners {
+		for _, p := range paramsOf(owner) {
+			for _, choice := range p.Choices {
+				if variant := owner + "-" + choice; input.Identifier(strings.ReplaceAll(name, ":", "-"), []string{variant}) != variant {
+					continue
+				}
+				if field == "workload" && shorthands[p.Name] {
+					return message.Sprintf("%s, with %v", owner, message.SettingValue(p.Name, choice))
+				}
+				return message.Sprintf("%s, with %v", owner, message.SettingValue(setting, p.Name+"="+choice))
+			}
+		}
+	}
+	return nil
 }
 
 // protocolHints maps common names of systems and algorithms to the protocols to suggest for them.

@@ -142,7 +142,7 @@ func protocolFields() []Field {
 	return []Field{
 		choiceField(Field{
 			Name: "protocol", Group: groupProtocol, Choices: protocolNames,
-			help: message.Sprintf("concurrency control protocols, or all%v", seeList("protocols")),
+			help: message.Sprintf("concurrency control protocols (algorithms), or all%v", seeList("protocols")),
 		}, func(r *Run) *string { return &r.Protocol }),
 		mapField(Field{
 			Name: "param", Group: groupProtocol,
@@ -202,9 +202,9 @@ func workloadFields() []Field {
 		}),
 		shorthandField(KindNumber, Field{
 			Name: "theta", Group: groupWorkload, alternatives: listed("0.6", "0.99"), Max: math.Inf(1), Want: "a number of at least 0",
-			Help: "Zipfian skew: 0.5 is low, 0.8 medium, 0.99 high, 1.2 extreme (the hottest of 100,000 keys gets 0.16%, 2.2%, 7.8% and 20% of accesses)",
+			Help: "Zipfian skew, which raises contention on hot keys: 0.5 is low, 0.8 medium, 0.99 high, 1.2 extreme (the hottest of 100,000 keys gets 0.16%, 2.2%, 7.8% and 20% of accesses)",
 		}),
-		shorthandField(KindWhole, Field{Name: "keys", Group: groupWorkload, alternatives: scaledBy(10), Min: 1, Max: float64(rng.MaxKeys), Help: "initial number of rows"}),
+		shorthandField(KindWhole, Field{Name: "keys", Group: groupWorkload, alternatives: scaledBy(10), Min: 1, Max: float64(rng.MaxKeys), Help: "initial number of rows (records), where fewer mean more contention"}),
 		shorthandField(KindWhole, Field{Name: "ops", Group: groupWorkload, alternatives: scaledBy(2.5), Min: 1, Max: 1e6, Help: "operations per transaction"}),
 		fraction("read", "are reads"),
 		fraction("update", "are blind writes"),
@@ -213,7 +213,7 @@ func workloadFields() []Field {
 		fraction("scan", "are range scans"),
 		shorthandField(KindText, Field{
 			Name: "classes", Group: groupWorkload, Want: workloads.ClassForm,
-			Help: "weighted transaction classes, each with its own ops, operation fractions, keys, theta, op-think and cpu-op",
+			Help: "weighted classes of transactions, short or long, each with its own ops, operation fractions, keys, theta, op-think and cpu-op",
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.FilesName, Group: groupWorkload, Want: "file contents", embedded: true,
@@ -317,7 +317,7 @@ func retryFields() []Field {
 		}, func(r *Run) *float64 { return &r.Jitter }),
 		intField(Field{
 			Name: "max-attempts", Group: groupRetry, alternatives: usualOr("10"), Max: math.MaxInt32,
-			Help: "maximum attempts per request; 0 = unlimited",
+			Help: "retry limit: maximum attempts per request, which is one more than its retries; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MaxAttempts }),
 		attemptTimeoutField(),
 		deadlineField(),
@@ -335,10 +335,10 @@ func clusterFields() []Field {
 	return []Field{
 		intField(Field{
 			Name: "shards", Group: groupCluster, alternatives: usualValues, Min: 1, Max: maxMachines,
-			Help: "number of shards, each with its own replicated log",
+			Help: "number of shards (partitions), each with its own replicated log",
 		}, func(r *Run) *int { return &r.Shards }),
 		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Min: 1, Max: 99, neutral: "1", Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
-		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
+		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Min: 1, Max: maxMachines, Help: "number of nodes (servers or sites), each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
 			Name: "replication", Group: groupCluster,
 			Choices: oneOf("raft", "quorum", "none"),
@@ -388,7 +388,7 @@ func clusterFields() []Field {
 		lossRecoveryField(),
 		retransmitTimeoutField(),
 		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, alternatives: otherLinkBandwidths, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
-		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Max: cpushare.MaxCPUs, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
+		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Max: cpushare.MaxCPUs, Help: "CPUs (cores) per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		sharedCPUsField(),
 		choiceField(Field{
 			Name: "serve", Group: groupCluster, alternatives: usualValues,
@@ -474,12 +474,12 @@ func faultFields() []Field {
 func measureFields() []Field {
 	requests := intField(Field{
 		Name: "requests", Group: groupMeasure, Min: 1, Max: maxCount,
-		Help: fmt.Sprintf("requests to measure after the warm-up; the default is raised to %d per client, and then adapts to the run; a run goes on until it has covered its faults", requestsPerClient),
+		Help: fmt.Sprintf("requests (transactions) to measure after the warm-up; the default is raised to %d per client, and then adapts to the run; a run goes on until it has covered its faults", requestsPerClient),
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
 		Name: "duration", Group: groupMeasure, Min: 1,
-		help: message.Sprintf("run for this much virtual time, including the warm-up, instead of %v (default with %v: until the last fault has healed, plus time to recover)", message.Setting("requests"), message.Setting("fault")),
+		help: message.Sprintf("virtual time of a run, including the warm-up, instead of %v (default with %v: until the last fault has healed, plus time to recover)", message.Setting("requests"), message.Setting("fault")),
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := floatField(Field{
@@ -515,7 +515,7 @@ func measureFields() []Field {
 		}, func(r *Run) *time.Duration { return &r.MaxVirtualTime }),
 		intField(Field{
 			Name: "seed", Group: groupMeasure, Max: math.MaxUint64, Want: "an integer from 0 to " + strconv.FormatUint(math.MaxUint64, 10) + ", or only auto",
-			Help: "random seed; the same spec and seed reproduce a run exactly; auto starts with 3 seeds, and uses up to 24 where the winner is open",
+			Help: "random seed, or several for repeated runs (trials), such as 1..5; the same spec and seed reproduce a run exactly; auto starts with 3 seeds, and uses up to 24 where the winner is open",
 		}, func(r *Run) *rng.Seed { return &r.Seed }),
 		starvationAfterField(),
 		starvationRuleField(),
@@ -568,11 +568,14 @@ func fieldNamed(name string) (*Field, error) {
 			return &fieldTable[i], nil
 		}
 	}
-	known := names.AllShown(fieldNames())
-	if hints := names.Hints(name, known); len(hints) > 0 {
-		return nil, &unknownfield.Error{Name: name, Nearest: hints[0].Name}
+	return nil, &unknownfield.Error{Name: name, Settings: describeFields}
+}
+
+func describeFields() (settings []unknownfield.Setting) {
+	for _, f := range fieldTable {
+		settings = append(settings, unknownfield.Setting{Name: names.Shown(f.Name), Help: f.Help})
 	}
-	return nil, &unknownfield.Error{Name: name, Nearest: names.Nearest(name, known)}
+	return settings
 }
 
 func fieldNames() []string { return fieldTable.names(func(*Field) bool { return true }) }

@@ -18,15 +18,6 @@ type manualPage struct {
 	Root  string // the root of the site, relative to the page
 }
 
-// searchEntry is one section of the manual in manual/search.json.
-type searchEntry struct {
-	Part    string `json:"part"`
-	Page    string `json:"page"`
-	Heading string `json:"heading"`
-	URL     string `json:"url"`
-	Text    string `json:"text"`
-}
-
 // addManual adds the pages of the manual, the files that they link to, and the search index.
 func addManual(files map[string][]byte) error {
 	m, err := manual.Render(interleave.Source())
@@ -35,15 +26,9 @@ func addManual(files map[string][]byte) error {
 	}
 	maps.Copy(files, m.Files)
 	pages := []*manual.Page{m.Contents}
-	var index []searchEntry
 	for _, part := range m.Parts {
 		for _, group := range part.Groups {
 			pages = append(pages, group.Pages...)
-			for _, page := range group.Pages {
-				for _, s := range page.Sections {
-					index = append(index, searchEntry{part.Title, page.Label, s.Heading, s.URL, s.Text})
-				}
-			}
 		}
 	}
 	for _, page := range pages {
@@ -51,7 +36,7 @@ func addManual(files map[string][]byte) error {
 			return err
 		}
 	}
-	files["manual/search.json"], err = webapi.Marshal(index)
+	files["manual/search.json"], err = webapi.Marshal(m.NewSearch())
 	return err
 }
 

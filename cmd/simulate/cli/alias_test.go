@@ -25,6 +25,6 @@ func TestFormerKeysOpen(t *testing.T) {
 
 func TestFormerFlagsAreUnknown(t *testing.T) {
 	for _, a := range names.Aliases {
-		wantOutput(t, "run --"+a.Name, exitBadInput, "flag --"+a.Name+" is unknown: use --"+a.Alias+" ")
+		wantOutput(t, "run --"+a.Name, exitBadInput, "flag --"+a.Name+" is unknown: did you mean --"+a.Alias+"?")
 	}
 }

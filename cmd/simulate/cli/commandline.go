@@ -39,7 +39,7 @@ func splitCommandLine(c *cobra.Command, args []string) (line commandLine) {
 			var f flagArg
 			f.name, f.value, f.joined = strings.Cut(name, "=")
 			f.bare = !f.joined
-			if f.bare && i+1 < len(args) && takesValue(c, f.name) {
+			if f.bare && i+1 < len(args) && takesValue(c, f.name, args[i+1]) {
 				i++
 				f.value, f.bare = args[i], false
 			}
@@ -53,14 +53,15 @@ func splitCommandLine(c *cobra.Command, args []string) (line commandLine) {
 	return line
 }
 
-// takesValue reports whether a flag of c, or else of any other command, is followed by its value.
-func takesValue(c *cobra.Command, name string) bool {
+// takesValue reports whether a flag of c, or else of any other command, is followed by its value. An unknown flag is,
+// unless the next argument is a flag.
+func takesValue(c *cobra.Command, name, next string) bool {
 	for _, owner := range append([]*cobra.Command{c}, c.Root().Commands()...) {
 		if f := owner.Flags().Lookup(name); f != nil {
 			return f.NoOptDefVal == ""
 		}
 	}
-	return false
+	return !strings.HasPrefix(next, "-")
 }
 
 func (l commandLine) args() (args []string) {

@@ -37,14 +37,6 @@ func TestFullHelpBeginsWithTheCommonFlags(t *testing.T) {
 }
 
 func TestNewcomersGetAHint(t *testing.T) {
-	for word, want := range map[string]string{
-		"skew": "--theta 0.9", "contention": "--theta 0.9", "threads": "--clients 32", "plot": "--figures DIR",
-		"output": "--out DIR", "csv": "--format csv", "JSON": "--format json", "read_ratio": "--read 0.9", "seeds": "--seed 1..5",
-	} {
-		if _, errs, code := command(sim.Run, "", "run", "--"+word, "1"); code != exitBadInput || !strings.Contains(oneLine(errs), "use "+want) {
-			t.Errorf("--%s: exit %d: %s", word, code, errs)
-		}
-	}
 	if _, errs, _ := command(sim.Run, "", "schedule", "--skew", "1"); strings.Contains(errs, "--theta") {
 		t.Errorf("schedule suggests a flag that it lacks: %s", errs)
 	}
@@ -136,7 +128,7 @@ func TestFiguresAreNamed(t *testing.T) {
 func TestMisplacedArgumentsGetAHint(t *testing.T) {
 	for args, want := range map[string]string{
 		"run paper.yaml": "use --spec paper.yaml", "run --protocol 2pl occ": "run --protocol 2pl,occ", "run -o x": "--out?",
-		"run --verbose": "use --details to", "run --spec -": "give it on the command line, as --format",
+		"run --verbose": "meaning: --details", "run --spec -": "give it on the command line, as --format",
 	} {
 		if _, errs, code := command(sim.Run, "format: csv\n", strings.Fields(args)...); code != exitBadInput || !strings.Contains(oneLine(errs), want) {
 			t.Errorf("%s: exit %d: %s", args, code, errs)

@@ -23,8 +23,8 @@ Examples:
 `
 
 const rootFooter = `
-Run "simulate COMMAND --help" for a command's flags. Without a command, the
-flags are those of run; "simulate run -h" shows the most common ones.
+Run "simulate help COMMAND" for a command's flags, or "simulate help TOPIC" for
+a term. Without a command, the flags are those of run; see "simulate run -h".
 `
 
 // exitCodesHelp ends both the help of the root command and the manual page.
@@ -33,11 +33,11 @@ const exitCodesHelp = "0 success; 1 failure; 2 bad input; 3 inconclusive; 130 in
 // configureHelp installs the help command, and the help of every command that has not set its own.
 func configureHelp(root *cobra.Command, env *environment) {
 	root.SetHelpCommand(&cobra.Command{
-		Use: "help [COMMAND]", Short: "Print the help of a command",
-		RunE: func(_ *cobra.Command, args []string) error {
+		Use: "help [COMMAND | TOPIC]", Short: "Print the help of a command, or look up a topic in the manual",
+		RunE: func(help *cobra.Command, args []string) error {
 			c, rest, err := root.Find(args)
 			if err != nil || len(rest) > 0 {
-				return badf("help: %q is not a command: see simulate help", strings.Join(args, " "))
+				return printTopic(env, help, args)
 			}
 			return c.Help()
 		},

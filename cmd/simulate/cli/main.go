@@ -70,7 +70,8 @@ func execute(ctx context.Context, env *environment, args []string) int {
 			return err
 		}
 		if errors.As(err, new(exit.InputError)) || errors.As(err, new(*schedule.SyntaxError)) {
-			return withIntent(env, c, cmp.Or(wrongKindError(c, stdin.head), flagInSpecError(c, err), err))
+			err = cmp.Or(wrongKindError(c, stdin.head), flagInSpecError(c, err), err)
+			return withIntent(env, c, withOtherProblems(c, splitCommandLine(c, env.args), err))
 		}
 		return err
 	})
@@ -92,11 +93,19 @@ func describeError(err error) (message string, code int) {
 	var syntax *schedule.SyntaxError
 	var refusals *sql.Refusals
 	var intent *intentError
+	var several problems
 	isUserBug := errors.As(causeOf(err), new(*userbug.Error))
 	switch {
 	case errors.As(err, &intent): // The message ends with commands, each on its own line.
 		message, code = describeError(intent.cause)
 		return message + "\n" + intent.advice, code
+	case errors.As(err, &several):
+		var messages []string
+		for _, problem := range several {
+			message, _ := describeError(problem)
+			messages = append(messages, message)
+		}
+		return strings.Join(messages, "\nsimulate: "), exitBadInput
 	case errors.As(err, &syntax): // The message has several lines, and points at the token.
 		return "schedule: " + syntax.Error(), exitBadInput
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &refusals): // The message is a list.

@@ -72,7 +72,7 @@ type output struct {
 func (o *output) define(c *cobra.Command) {
 	o.format = formatAnswer
 	choiceVar(c, &o.format, "format", formats, "output `format`: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
-	c.Flags().BoolVar(&o.details, "details", false, "show all metrics (same as --format table)")
+	c.Flags().BoolVar(&o.details, "details", false, "verbose output, with all metrics (same as --format table)")
 	o.metrics.define(c)
 	o.layout.define(c)
 	o.files.define(c)

@@ -27,7 +27,7 @@ type reportFiles struct {
 // define adds --html and --figures to c.
 func (f *reportFiles) define(c *cobra.Command) {
 	outputVar(c, &f.html, "html", htmlOutput, "write a self-contained HTML report to this `file`")
-	outputVar(c, &f.figures, "figures", directoryOutput, "write each chart to this `directory` as PDF and SVG, with its data as CSV")
+	outputVar(c, &f.figures, "figures", directoryOutput, "plot each chart (graph) in this `directory` as PDF and SVG, with its data as CSV")
 }
 
 // defineCharts adds --charts to c.

@@ -52,7 +52,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	outputVar(c, &cmd.svg, "svg", svgOutput, "write a timeline of the clients, or of the --follow request, to this SVG `file`")
 	outputVar(c, &cmd.trace, "trace", traceOutput, "write an event trace to this `file` in Chrome trace format, for viewing in Perfetto")
 	c.Flags().BoolVar(&cmd.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
-	outputVar(c, &cmd.out, "out", directoryOutput, "save the runs, CSV data, PDF figures and an HTML report in this `directory`; repeating or extending the command executes only the missing runs")
+	outputVar(c, &cmd.out, "out", directoryOutput, "output `directory`, in which to save the runs, CSV data, PDF figures and an HTML report; repeating or extending the command executes only the missing runs")
 	c.Flags().Var(&cmd.until, "until", `find the highest load before a condition such as "p99 > 50ms" is met; varies the number of clients, or the arrival rate in an open loop`)
 	markMetricFlags(c, "until")
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")

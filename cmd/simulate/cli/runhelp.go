@@ -74,10 +74,10 @@ var commonFlags = []struct {
 		{"shards", "number of shards"},
 		{"replicas", "replicas per shard"},
 		{"nodes", "number of nodes"},
-		{"network", "network preset, or a file of round-trip times"},
+		{"network", "network preset, latency, or file of round-trip times"},
 	}},
 	{"Input and output", [][2]string{
-		{"out", "save an HTML report, CSV data and figures in this directory"},
+		{"out", "output directory for an HTML report, CSV data and figures"},
 		{"format", "output format, such as csv or json"},
 		{"details", "show all metrics"},
 		{"spec", "read settings from a file or a built-in experiment"},

@@ -81,7 +81,7 @@ func flagError(c *cobra.Command, err error) error {
 		if letters := unknown.GetSpecifiedShortnames(); letters != "" {
 			return unknownShorthandError(c, letters)
 		}
-		return unknownFlagError(c, unknown.GetSpecifiedName())
+		return bad(unknownFlag(unknown.GetSpecifiedName()))
 	}
 	var syntax *pflag.InvalidSyntaxError
 	if errors.As(err, &syntax) {
@@ -125,39 +125,48 @@ func unknownShorthandError(c *cobra.Command, letters string) error {
 	return badf("flag -%c is unknown: see %s", letter, helpCommand(c))
 }
 
-// unknownFlagError is the error for a flag that c does not have. If possible, it names the intended
+// unknownFlag is the name of a flag that the command lacks. withOtherProblems adds the hints, which need the whole line.
+type unknownFlag string
+
+func (name unknownFlag) Error() string { return "flag --" + string(name) + " is unknown" }
+
+// unknownFlagError is the error for a flag of the line that c does not have. If possible, it names the intended
 // flag or the commands that accept this one.
-func unknownFlagError(c *cobra.Command, name string) error {
-	var known []string
+func unknownFlagError(c *cobra.Command, line commandLine, f flagArg) error {
+	name := f.name
+	var known, owners, uses []string
 	c.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, f.Name) })
-	var advice []string
-	for _, h := range names.Hints(name, known) {
-		advice = append(advice, strings.TrimSpace("--"+h.Name+" "+h.Example)+" to "+h.Purpose)
-	}
-	for _, flag := range []string{"workload-param", "param"} {
-		if param, owners := (&unknownfield.Error{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
-			advice = append(advice, fmt.Sprintf("--%s %s=VALUE to set this parameter of %s", flag, param, owners))
-		}
-	}
-	if advice != nil {
-		return badf("flag --%s is unknown: use %s", name, strings.Join(advice, ", or "))
-	}
-	if isSettingName(name) && c.Name() == "nightly" {
-		return badf("flag --%s does not apply to nightly: want the setting %[1]s in the file of --spec", name)
-	}
-	if n := names.Nearest(name, known); n != "" && !isSettingName(name) {
-		return badf("flag --%s is unknown: did you mean --%s?", name, n)
-	}
-	var owners []string
 	for _, other := range c.Root().Commands() {
 		if other.Flags().Lookup(name) != nil && !other.Hidden {
 			owners = append(owners, other.Name())
 		}
 	}
-	if len(owners) > 0 {
-		return badf("flag --%s does not apply to %s, only to %s: see %s", name, commandName(c), strings.Join(owners, ", "), helpCommand(c))
+	for _, flag := range []string{"workload-param", "param"} {
+		if param, owners := (&unknownfield.Error{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
+			uses = append(uses, fmt.Sprintf("--%s %s=VALUE to set this parameter of %s", flag, param, owners))
+		}
 	}
-	return badf("flag --%s is unknown: see %s", name, helpCommand(c))
+	var err error
+	switch respelt := names.Respelt(name, known); {
+	case isSettingName(name) && c.Name() == "nightly":
+		return badf("flag --%s does not apply to nightly: want the setting %[1]s in the file of --spec", name)
+	case respelt == names.Shown(name): // It has been renamed.
+		return badf("%w: did you mean --%s?", unknownFlag(name), respelt)
+	case uses != nil:
+		err = badf("%w: use %s", unknownFlag(name), strings.Join(uses, ", or "))
+	case respelt != "" && name != respelt+"s" && (owners == nil || !isSettingName(name)): // --seeds 5 is not --seed 5.
+		return badf("%w: did you mean --%s?", unknownFlag(name), respelt)
+	case owners != nil:
+		err = badf("flag --%s does not apply to %s, only to %s: see %s", name, commandName(c), strings.Join(owners, ", "), helpCommand(c))
+	}
+	// A setting has no substitute in a command that simulates nothing.
+	if nearest := nearestFlags(c, line, f, err != nil); nearest != "" && !isSettingName(name) {
+		return &intentError{cmp.Or(err, bad(unknownFlag(name))), "The nearest in meaning:\n" + nearest}
+	}
+	if n := names.Nearest(name, known); n != "" && err == nil {
+		return badf("%w: did you mean --%s?", unknownFlag(name), n)
+	}
+	return cmp.Or(err, badf("%w: see %s", unknownFlag(name), helpCommand(c)))
 }
 
 // commandName returns the name of c without the program's. The root stands for the default command.

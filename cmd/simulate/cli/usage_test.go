@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/names"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -18,7 +17,7 @@ func TestEveryParameterAsAFlagOrKeyGetsAHint(t *testing.T) {
 				if run.Flags().Lookup(name) != nil || spec.New().AtDefault(name) {
 					continue // It is also a flag or a key.
 				}
-				if got := unknownFlagError(run, name).Error(); !strings.Contains(got, "--"+setting+" ") || !strings.Contains(got, p.Name+"=VALUE") {
+				if got := unknownFlagError(run, commandLine{command: "run"}, flagArg{name: name}).Error(); !strings.Contains(got, "--"+setting+" ") || !strings.Contains(got, p.Name+"=VALUE") {
 					t.Errorf("--%s: %s", name, got)
 				}
 				if err := spec.New().Load("s.yaml", []byte(name+": 1")); err == nil || !strings.Contains(err.Error(), p.Name+`" under "`+setting) {
@@ -35,18 +34,29 @@ func TestEveryParameterAsAFlagOrKeyGetsAHint(t *testing.T) {
 	}
 }
 
-func TestHintsForFlagsAreValid(t *testing.T) {
-	known := []string{"theta", "keys", "clients", "protocol", "workload", "requests", "seed", "duration", "shards", "nodes", "network", "metric", "read", "format"}
-	run := newRunCommand(&environment{})
-	for _, word := range strings.Fields("skew contention threads csv algorithm benchmark rows txns runs time partitions servers latency read-ratio") {
-		hints := names.Hints(word, known)
-		for _, h := range hints {
-			if line := splitCommandLine(run, strings.Fields("--"+h.Name+" "+h.Example)).as("run"); !line.valid() {
-				t.Errorf("--%s: %s is not valid", word, line.args())
-			}
+func TestEveryErrorOfACommandAppears(t *testing.T) {
+	_, errs, code := command(panics, "", words(t, "run --skew 0.9 --workload tpc --workload-param warehouses=2 --clients many -x --format yaml --metric tail")...)
+	for _, want := range []string{"flag --skew is", `workload: "tpc" is`, `clients: "many" is`, "flag -x is", `format: "yaml" is`, `metric: "tail" is`} {
+		if strings.Count(errs, "simulate: "+want) != 1 {
+			t.Errorf("%q is not reported once", want)
 		}
-		if len(hints) == 0 {
-			t.Errorf("--%s has no hint", word)
-		}
+	}
+	// The parameter would be valid if the workload were.
+	if code != exitBadInput || strings.Count("\n"+errs, "\nsimulate: ") != 6 || t.Failed() {
+		t.Errorf("exit %d:\n%s", code, errs)
+	}
+	_, errs, _ = command(panics, "", "run", "--clients", "0", "--shards", "0")
+	if strings.Count(errs, "simulate: clients:") != 1 || strings.Count(errs, "simulate: shards:") != 1 {
+		t.Errorf("two bad values give:\n%s", errs)
+	}
+}
+
+func TestVariantsKeepTheirMeaning(t *testing.T) {
+	for line, want := range map[string]string{
+		"run --workload ycsb-a":                "want ycsb, with --mix a",
+		"run --workload YCSB_E":                "want ycsb, with --mix e",
+		"run --protocol postgres-serializable": "want postgres, with --param default_transaction_isolation=serializable",
+	} {
+		wantOutput(t, line, exitBadInput, want)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/course/labs"
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/textindex"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/schedule"
@@ -55,7 +56,11 @@ func namesIn(listingName string) []string {
 	if listingName == "experiments" { // Its items would parse every spec.
 		return spec.Experiments()
 	}
-	return itemNames(listings[slices.IndexFunc(listings, func(l listing) bool { return l.name == listingName })].items())
+	return itemNames(listingNamed(listingName).items())
+}
+
+func listingNamed(name string) listing {
+	return listings[slices.IndexFunc(listings, func(l listing) bool { return l.name == name })]
 }
 
 // meaningsOf returns the interpretations of a word, the most likely first. If approximate is set, it also considers
@@ -162,33 +167,18 @@ func textMeaning(path string) (meaning, bool) {
 	}
 }
 
-// labsAbout returns the labs on a topic: first those that have it in their name, and then those that mention it most.
+// labsAbout returns the labs on a topic, the most relevant first.
 func labsAbout(topic string) (found []string) {
-	const maxGuesses, stem = 4, 5
-	words := strings.FieldsFunc(strings.ToLower(topic), func(r rune) bool { return strings.ContainsRune(" -_", r) })
-	for i, w := range words {
-		if len(w) > stem+2 { // starvation finds starve
-			words[i] = w[:max(stem, len(w)-5)]
-		} else if len(w) > stem-1 {
-			words[i] = strings.TrimSuffix(w, "s")
-		}
-	}
-	mentions := func(text string) int {
-		least := len(text)
-		for _, w := range words {
-			least = min(least, strings.Count(" "+strings.ToLower(strings.ReplaceAll(text, "-", " ")), " "+w))
-		}
-		return least
-	}
-	score := map[string]int{}
+	const maxGuesses = 4
+	var documents []textindex.Document
 	for _, name := range labs.Names() {
-		if l, err := labs.Open(name); err == nil && len(topic) > 1 && words != nil {
-			if score[name] = 100*mentions(name) + 10*mentions(l.Question) + mentions(labText(l)); score[name] > 0 {
-				found = append(found, name)
-			}
+		if l, err := labs.Open(name); err == nil {
+			documents = append(documents, textindex.Document{Title: name, Context: l.Question, Text: labText(l), Weight: 1})
 		}
 	}
-	slices.SortStableFunc(found, func(a, b string) int { return score[b] - score[a] })
+	for _, hit := range textindex.New(documents).Search(topic) {
+		found = append(found, documents[hit.Document].Title)
+	}
 	return found[:min(maxGuesses, len(found))]
 }
 
@@ -201,5 +191,5 @@ func labText(l *labs.Lab) string {
 	for _, c := range l.Columns {
 		texts = append(texts, c.Name, c.Protocol)
 	}
-	return strings.Join(strings.Fields(strings.Join(texts, " ")), " ")
+	return strings.Join(texts, " ")
 }

@@ -3,7 +3,10 @@ package names
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+
+	"interleave/internal/base/input"
 )
 
 // Suggestion returns ` (did you mean "x"?)` for the nearest other known name, or "".
@@ -40,6 +43,17 @@ func Misspells(name, known string) bool {
 	}
 	d := distance(strings.ToLower(name), strings.ToLower(known))
 	return d == 1 || d == 2 && len(known) >= long
+}
+
+// Respelt returns the known name of which name is a slip of the keyboard, another spelling or the former name, or "".
+func Respelt(name string, known []string) string {
+	if k := input.Identifier(Shown(name), known); slices.Contains(known, k) {
+		return k
+	}
+	if k := Nearest(name, known); Misspells(name, k) {
+		return k
+	}
+	return ""
 }
 
 // distance counts the letters to insert, delete, replace or swap with their

@@ -7,16 +7,63 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/settingtable"
+	"interleave/internal/base/textindex"
 	"interleave/internal/base/units"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
 
-// Error names the unknown setting, and the most similar known one or "".
-type Error struct{ Name, Nearest string }
+// Error names the unknown setting.
+type Error struct {
+	Name string
+	// Settings describes the known settings. It is called only for the message, which few callers need.
+	Settings func() []Setting
+}
+
+// Setting is a setting, a parameter or a flag.
+type Setting struct{ Name, Help string }
+
+// subjectPattern matches the few words with which a help text names its subject, as in "deadlock detection: ..." or
+// "number of shards (partitions) ...".
+var subjectPattern = lazyregexp.New(`^(?:with [^:]*: )?((?:[^\s:;,(]+ ?){1,5})(?:[:;,]|$|(\([^):]*\)))`)
+
+// Document returns what a search by meaning knows about the setting. Its title is the last word of the name, since
+// clock-skew is a skew and not a clock.
+func (s Setting) Document() textindex.Document {
+	row, head := settingtable.LabelsOf(s.Name), strings.LastIndexAny(s.Name, "-_")+1
+	d := textindex.Document{Title: s.Name[head:], Context: s.Name[:head] + row.Label, Text: s.Help, Weight: 1}
+	if subject := subjectPattern().FindStringSubmatch(s.Help); subject != nil {
+		d.Context += " " + subject[1] + subject[2]
+	}
+	if row.Share || strings.Contains(d.Context, "fraction") {
+		d.Text += " ratio percentage"
+	}
+	if strings.HasPrefix(s.Help, "with ") { // It only adjusts another setting.
+		d.Weight = 0.7
+	}
+	return d
+}
+
+// nearest returns the setting that was misspelt, or else the nearest in meaning, or else in spelling. It may return "".
+func (e *Error) nearest() string {
+	var known []string
+	var settings []textindex.Document
+	for _, s := range e.Settings() {
+		known, settings = append(known, s.Name), append(settings, s.Document())
+	}
+	if name := names.Respelt(e.Name, known); name != "" {
+		return name
+	}
+	if hits := textindex.New(settings).Search(e.Name); hits != nil {
+		return known[hits[0].Document]
+	}
+	return names.Nearest(e.Name, known)
+}
 
 // Error implements error.
 func (e *Error) Error() string { return e.Message().String() }
@@ -30,13 +77,10 @@ func (e *Error) Message() message.Message {
 		}
 	}
 	if uses != nil {
-		if hints := names.Hints(e.Name, []string{e.Nearest}); len(hints) > 0 {
-			uses = append(uses, fmt.Sprintf("use %q to %s", e.Nearest, hints[0].Purpose))
-		}
 		return message.Sprintf(`unknown field "%s": it is %s`, e.Name, strings.Join(uses, "; or "))
 	}
-	if e.Nearest != "" {
-		return message.Sprintf(`unknown field "%s": did you mean "%s"?`, e.Name, e.Nearest)
+	if nearest := e.nearest(); nearest != "" {
+		return message.Sprintf(`unknown field "%s": did you mean "%s"?`, e.Name, nearest)
 	}
 	return message.Sprintf(`unknown field "%s"%v`, e.Name, message.CommandLineOnly(": see simulate schema for the valid fields"))
 }

@@ -1,62 +1,95 @@
-// Finds and ranks the sections of the manual that contain all words of a query.
+// Searches the manual. Package textindex has stemmed its words and scored its entries, and explains the method.
 
-/** @typedef {{part: string, page: string, heading: string, url: string, text: string}} Section an entry of search.json */
+/** @typedef {{part: string, page: string, heading: string, url: string, text: string}} Section a section, or one of its definitions */
+/**
+ * @typedef {object} Index the content of search.json
+ * @property {Section[]} entries
+ * @property {Record<string, [entry: number, score: number][]>} postings
+ * @property {Record<string, string>} stems
+ * @property {Record<string, boolean>} stop
+ */
 
 const excerptLength = 220
 
 /**
- * Returns a pattern for each word of a query. A word matches from the start of a word, so "run" finds "runs" but not "prune".
+ * Returns a pattern for each word of a text. It matches the words that start with it, so "run" finds "runs" but not "prune".
+ * @param {string} text
+ */
+export const patternsOf = text => (text.match(/[\p{L}\d]+/gu) ?? []).map(word => new RegExp(`(?<![\\p{L}\\d])${word}\\p{L}*`, 'giu'))
+
+/**
+ * Returns the term of a word. One that the manual lacks is completed, since the user may be typing it, or loses its ending.
+ * @param {Index} index
+ * @param {string} word
+ */
+function termOf({stems, postings}, word) {
+	if (Object.hasOwn(stems, word)) return stems[word]
+	const shortest = 3, longestEnding = 5
+	const [completed] = Object.keys(stems).filter(known => known.startsWith(word)).sort((a, b) => a.length - b.length)
+	if (completed && word.length >= shortest) return stems[completed]
+	for (let length = word.length - 1; length > shortest && length >= word.length - longestEnding; length--) {
+		if (Object.hasOwn(postings, word.slice(0, length))) return word.slice(0, length)
+	}
+	return word
+}
+
+/**
+ * @param {Index} index
  * @param {string} query
  */
-export const patternsOf = query => query.split(/\s+/)
-	.map(word => word.replace(/^[-"'`(]+|[?,."'`)]+$/g, ''))
-	.filter(word => word)
-	.map(word => new RegExp(`(?<![\\p{L}\\d])${word.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}`, 'giu'))
-
-/**
- * @param {string} text
- * @param {RegExp} pattern
- */
-const count = (text, pattern) => text.match(pattern)?.length ?? 0
-
-/**
- * Returns the line of a text that has the most words of the query. A line that starts with one, as a definition does,
- * is preferred.
- * @param {string} text
- * @param {RegExp[]} patterns
- */
-function bestLine(text, patterns) {
-	const lines = text.split('\n').map(line => {
-		const positions = patterns.map(p => line.search(p)).filter(position => position >= 0)
-		const first = positions.length ? Math.min(...positions) : 0
-		return {line, first, score: positions.length + (positions.length && first <= '--'.length ? 0.5 : 0)}
-	})
-	return lines.reduce((best, line) => line.score > best.score ? line : best)
+function termsOf(index, query) {
+	const all = [...query.toLowerCase().matchAll(/(--)?([\p{L}\d]+)/gu)]
+	const significant = all.filter(([, hyphens, word]) => hyphens || !Object.hasOwn(index.stop, word))
+	return [...new Set((significant.length ? significant : all).map(([, , word]) => termOf(index, word)))]
 }
 
 /**
- * Returns the matching sections, best first. Words count most in a heading, and then together in one line.
- * @param {Section[]} sections
- * @param {RegExp[]} patterns
+ * @param {string} a
+ * @param {string} b
  */
-export function search(sections, patterns) {
-	return sections
-		.filter(s => patterns.every(p => [s.heading, s.page, s.text].some(text => count(text, p))))
-		.map(section => {
-			const {line, first, score} = bestLine(section.text, patterns)
-			const points = patterns.map(p => 6 * Math.sign(count(section.heading, p)) + 2 * Math.sign(count(section.page, p)) + Math.log2(1 + count(section.text, p)) / 2)
-			const isRelease = section.url.startsWith('manual/changelog')
-			return {section, excerpt: excerpt(line, first), score: points.reduce((a, b) => a + b, 4 * score) / (isRelease ? 2 : 1)}
-		})
-		.sort((a, b) => b.score - a.score)
+function similarity(a, b) {
+	if (a === b) return 1
+	const [short, long] = a.length < b.length ? [a, b] : [b, a]
+	return short.length >= 5 && long.length - short.length <= 2 && long.startsWith(short) ? 0.9 : 0
 }
 
 /**
- * Returns whole words of a line around a position.
- * @param {string} line
- * @param {number} position
+ * Returns the matching sections, best first, and the starts of the words that have matched.
+ * @param {Index} index
+ * @param {string} query
  */
-function excerpt(line, position) {
+export function search(index, query) {
+	const hits = index.entries.map(section => ({section, sum: 0, matched: 0})), starts = new Set()
+	for (const wanted of termsOf(index, query)) {
+		/** @type {Map<number, number>} */
+		const best = new Map()
+		for (const [term, postings] of Object.entries(index.postings)) {
+			const factor = similarity(term, wanted)
+			if (!factor) continue
+			starts.add(term.replace(/(?<=...)i$/, '')) // The stem of retry is retri.
+			for (const [entry, score] of postings) best.set(entry, Math.max(best.get(entry) ?? 0, factor * score))
+		}
+		for (const [entry, score] of best) {
+			hits[entry].sum += score
+			hits[entry].matched++
+		}
+	}
+	const ranked = hits.filter(hit => hit.matched).sort((a, b) => b.sum * Math.sqrt(b.matched) - a.sum * Math.sqrt(a.matched))
+	const words = [...starts].join(' '), patterns = patternsOf(words)
+	const found = [...Map.groupBy(ranked, hit => hit.section.url).values()].map(([{section}]) => ({section, excerpt: excerpt(section.text, patterns)}))
+	return {found, words}
+}
+
+/**
+ * Returns whole words around the first match, in the first of the lines that have the most matching words.
+ * @param {string} text
+ * @param {RegExp[]} patterns
+ */
+function excerpt(text, patterns) {
+	const {line, positions} = text.split('\n')
+		.map(line => ({line, positions: patterns.map(p => line.search(p)).filter(position => position >= 0)}))
+		.reduce((best, other) => new Set(other.positions).size > new Set(best.positions).size ? other : best)
+	const position = positions.length ? Math.min(...positions) : 0
 	const start = position < excerptLength / 2 ? 0 : line.lastIndexOf(' ', position - excerptLength / 4) + 1
 	const end = line.indexOf(' ', start + excerptLength)
 	return (start ? '… ' : '') + (end < 0 ? line.slice(start) : `${line.slice(start, end)} …`)

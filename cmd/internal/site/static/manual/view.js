@@ -11,26 +11,26 @@ const input = /** @type {HTMLInputElement} */ (document.getElementById('query'))
 const results = /** @type {HTMLElement} */ (document.getElementById('results'))
 const article = /** @type {HTMLElement} */ (document.querySelector('article'))
 
-/** @type {Promise<import('./search.js').Section[]> | undefined} */
+/** @type {Promise<import('./search.js').Index> | undefined} */
 let index
 
 async function showResults() {
-	const query = input.value, patterns = patternsOf(query)
-	results.hidden = !patterns.length
+	const query = input.value
+	results.hidden = !query.trim()
 	if (results.hidden) return
 	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
 	try {
-		const sections = await (index ??= fetchJSON('manual/search.json'))
+		const loaded = await (index ??= fetchJSON('manual/search.json'))
 		if (query !== input.value) return
-		const found = search(sections, patterns)
+		const {found, words} = search(loaded, query)
 		render(results,
 			h('h1', {class: 'visually-hidden'}, 'Search results'),
 			h('p', {role: 'status'}, summary(found.length)),
 			h('ol', {}, found.slice(0, maxResults).map(({section, excerpt}) => h('li', {},
-				h('a', {href: section.url.replace('#', `?${new URLSearchParams({highlight: query})}#`)}, section.heading),
+				h('a', {href: section.url.replace('#', `?${new URLSearchParams({highlight: words})}#`)}, section.heading),
 				h('small', {}, `${section.part} › ${section.page}`),
 				h('p', {}, excerpt)))))
-		highlight(results, patterns)
+		highlight(results, patternsOf(words))
 	} catch (error) {
 		index = undefined
 		render(results, h('p', {role: 'status'}, `The search index cannot be loaded (${messageOf(error)}). Check the connection and type again.`))
@@ -39,7 +39,7 @@ async function showResults() {
 
 /** @param {number} count */
 function summary(count) {
-	if (count === 0) return 'No section contains all of these words.'
+	if (count === 0) return 'No section contains any of these words.'
 	if (count > maxResults) return `These are the best ${maxResults} of ${count} matching sections.`
 	return count === 1 ? 'One section matches.' : `${count} sections match.`
 }
