@@ -25,6 +25,23 @@ func needs(t testing.TB, programs ...string) {
 	}
 }
 
+// put writes pairs of a path and a text. A text "-> TARGET" makes a symbolic link.
+func (p program) put(files ...string) {
+	p.t.Helper()
+	for i := 0; i < len(files); i += 2 {
+		path := filepath.Join(p.dir, files[i])
+		err := os.MkdirAll(filepath.Dir(path), 0o700)
+		if target, isLink := strings.CutPrefix(files[i+1], "-> "); err == nil && isLink {
+			err = os.Symlink(target, path)
+		} else if err == nil {
+			err = os.WriteFile(path, []byte(files[i+1]), 0o700)
+		}
+		if err != nil {
+			p.t.Fatal(err)
+		}
+	}
+}
+
 // withStarter returns a directory with the starter mine.py, in which each old text is replaced by the next.
 func withStarter(t *testing.T, edits ...string) program {
 	needs(t, "python3")

@@ -13,23 +13,6 @@ import (
 	"time"
 )
 
-// put writes pairs of a path and a text. A text "-> TARGET" makes a symbolic link.
-func (p program) put(files ...string) {
-	p.t.Helper()
-	for i := 0; i < len(files); i += 2 {
-		path := filepath.Join(p.dir, files[i])
-		err := os.MkdirAll(filepath.Dir(path), 0o700)
-		if target, isLink := strings.CutPrefix(files[i+1], "-> "); err == nil && isLink {
-			err = os.Symlink(target, path)
-		} else if err == nil {
-			err = os.WriteFile(path, []byte(files[i+1]), 0o700)
-		}
-		if err != nil {
-			p.t.Fatal(err)
-		}
-	}
-}
-
 // starterAt is like withStarter, for any path and language.
 func starterAt(t *testing.T, path string, edits ...string) program {
 	needs(t, map[string]string{".py": "python3", ".java": "javac", ".cpp": "c++"}[filepath.Ext(path)])
