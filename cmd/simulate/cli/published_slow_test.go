@@ -35,7 +35,7 @@ func TestPublishedRelease(t *testing.T) {
 	t.Run("example module", func(t *testing.T) {
 		// The Go code in the manual is quoted from this module.
 		m := copyExampleModule(t, published)
-		m.sh(t, buildAndTest, 0)
+		m.sh(t, "go mod tidy && "+buildAndTest, 0) // That is the upgrade step for a new dependency.
 		m.sh(t, "./research run --spec spec.yaml"+shortRuns, 0, "checks passed")
 		m.sh(t, "./research run --spec commit.yaml --clients 4"+shortRuns, 0, "checks passed")
 		// This example is only compiled, because a release may change the results that it prints.
