@@ -82,6 +82,16 @@ func withNeighbours(path string) []string {
 	return files
 }
 
+// withHelpers returns a file that is graded by itself, and the code beside it that it names. Its directory may be the grader's, so
+// it gets neither data nor another protocol.
+func withHelpers(path string) []string {
+	return slices.DeleteFunc(withNeighbours(path), func(file string) bool {
+		return file != path && (!external.IsSource(file) && !isHeader(file) || wordsOf(file)["Controller"])
+	})
+}
+
+func isHeader(path string) bool { return slices.Contains([]string{".h", ".hpp"}, filepath.Ext(path)) }
+
 func isPackage(dir string) bool {
 	entries, _ := os.ReadDir(dir) // Then it is none.
 	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return external.IsSource(e.Name()) })

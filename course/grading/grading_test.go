@@ -59,9 +59,12 @@ func TestSubmissionsOfAFolder(t *testing.T) {
 
 func TestDigestCoversWhatAFileNames(t *testing.T) {
 	t.Chdir(t.TempDir())
-	writeFiles(t, map[string]string{"mine.py": "import locks", "locks.py": "import queues", "queues/q.py": "", "other.py": ""})
+	writeFiles(t, map[string]string{
+		"mine.py": "import locks, rival, notes", "locks.py": "import queues", "queues/q.py": "", "other.py": "",
+		"rival.py": "class P(Controller)", "notes.txt": "",
+	})
 	digest := func() outdir.Sum { s, _ := staging(t).Single("mine.py"); return s.digest() }
-	for file, matters := range map[string]bool{"mine.py": true, "locks.py": true, "queues/q.py": true, "other.py": false} {
+	for file, matters := range map[string]bool{"mine.py": true, "locks.py": true, "queues/q.py": true, "other.py": false, "rival.py": false, "notes.txt": false} {
 		before := digest()
 		old, _ := os.ReadFile(file)
 		if writeFiles(t, map[string]string{file: string(old) + " # edited"}); (digest() != before) != matters {

@@ -59,7 +59,7 @@ func (st *Staging) Single(path string) (Submission, error) {
 	if info.IsDir() || isArchive(path) {
 		st.prepare(&s, p)
 	} else {
-		s.Path, s.root, s.file, s.files = path, filepath.Dir(path), path, withNeighbours(path)
+		s.Path, s.root, s.file, s.files = path, filepath.Dir(path), path, withHelpers(path)
 	}
 	s.ID = identifier(s.Name, nil)
 	return s, nil

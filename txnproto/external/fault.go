@@ -34,7 +34,7 @@ var faults = []fault{
 	{"another program has ended it", lazyregexp.New(`^signal: (killed|terminated|hangup|interrupt)|(Killed|Terminated) signal terminated|terminated with signal (9|15)|^exit status (129|130|137|143)`)},
 	{"the machine lacks a resource", lazyregexp.New(`(?i)no space left on device|not enough space on the disk|disk quota exceeded|input/output error|too many open files in system|can't start new thread|unable to create native thread`)},
 	{"the language is too old", lazyregexp.New(`this is Python [\d.]+: want|UnsupportedClassVersionError|unrecognized command.line option .-std=`)},
-	{"a module is neither installed nor submitted", lazyregexp.New(`ModuleNotFoundError: |fatal error: .*(No such file or directory|file not found)|error: package \S+ does not exist|error while loading shared libraries`)},
+	{"the submission lacks a module or a file", lazyregexp.New(`ModuleNotFoundError: |FileNotFound|NoSuchFileException|fatal error: .*(No such file or directory|file not found)|error: package \S+ does not exist|error while loading shared libraries`)},
 }
 
 // noteFailure looks for a fault in the report of a failure that this process has not caused.

@@ -120,7 +120,7 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 		t.Errorf("%v is left", left)
 	}
 	p.run(1, words("test class/py --format gradescope"+quickly), "reached [data, scratch]")
-	p.run(1, words("test class/py/probe.py --out one"+quickly), "reached [data, scratch]")
+	p.run(1, words("test class/py/probe.py --out one"+quickly), "reached [scratch]")
 
 	// The probes do find all that is not confined.
 	grades = p.grades(2, words("test class --out grades --unconfined"+quickly))
