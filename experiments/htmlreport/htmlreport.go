@@ -107,5 +107,5 @@ func WritePart(w io.Writer, s *spec.Spec, results []*reports.Result, pictures Pi
 	if part.Count > 0 {
 		about.Question = fmt.Sprintf("Only part %v of the runs: %s", part, cmp.Or(about.Question, "protocol comparison"))
 	}
-	return page.WriteWith(w, results, pictures.Clients, about, by.WithLayout(Layout(s)), nil, pictures.sequences)
+	return page.WriteWith(w, results, pictures.Clients, about, by.WithLayout(Layout(s)), pictures.sequences)
 }

@@ -63,7 +63,7 @@ func TestAReversalHasTheRatioAndTheCaveatsOfItsRuns(t *testing.T) {
 	if err := page.WriteSensitivity(&html, r); err != nil || !strings.Contains(html.String(), "use <code>--requests</code> 9000") {
 		t.Errorf("the page lacks the caveat; error: %v", err)
 	}
-	if notes := charts.Tornadoes(r)[0].Description().Caveats; !slices.Contains(notes, "Short window: occ (under some alternatives)") {
+	if notes := charts.Tornadoes(r)[0].Description().Notes; !slices.Contains(notes, "Short window: occ (under some alternatives)") {
 		t.Errorf("the chart has the caveats %q", notes)
 	}
 }

@@ -206,9 +206,10 @@ type ProtocolFile struct {
 
 // Row is an entry of the spec key rows.
 type Row struct {
-	Name       string `json:"name"`       // the name that the spec gives it
-	Position   int    `json:"position"`   // its place among the rows, from 1
-	Definition string `json:"definition"` // its protocol and values, as in "occ pipeline=true"
+	Name       string `json:"name"`             // the name that the spec gives it
+	Position   int    `json:"position"`         // its place among the rows, from 1
+	Definition string `json:"definition"`       // its protocol and values, as in "occ pipeline=true"
+	Colour     string `json:"colour,omitempty"` // the colour that the spec gives it in figures; since 0.12
 }
 
 // Isolation is the outcome of the isolation check.

@@ -41,7 +41,7 @@ func metadataFields() []Field {
 		metadata(Field{Name: togetherName, Kind: KindChoice, Choices: lockstepNames, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
 		metadata(rowsField()),
 		metadata(Field{Name: conditionalName, Kind: KindText, Many: true, Want: conditionalSyntax, Help: "settings of only the runs that meet conditions, unless they are given for all runs"}),
-		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf,map", help: message.Sprintf("figures that %v writes, or none; for phases, or an open loop with faults, the default includes over-time", message.Option("out"))}),
+		metadata(Field{Name: "figures", Kind: KindChoice, Choices: figureChoices, Many: true, Default: "throughput,aborts,latency,starvation,load-curve,latency-cdf,map", help: message.Sprintf("figures that %v writes, or none; for phases or faults, the default includes over-time", message.Option("out"))}),
 		metadata(Field{Name: "metric", Kind: KindText, Want: "a metric such as p99", Help: "metric by which run and report rank the protocols, instead of throughput"}),
 		metadata(Field{Name: "x", Kind: KindText, Want: "a swept setting or parameter", Help: "setting or parameter on the x-axis of the charts"}),
 		metadata(Field{Name: "panels", Kind: KindText, Want: "a swept setting or parameter, or metric", Help: "setting or parameter whose values are the panels of one figure, or metric"}),
@@ -77,13 +77,13 @@ func (s *Spec) Figures() []string {
 	return slices.DeleteFunc(strings.Split(kinds, ","), func(kind string) bool { return kind == noFigures })
 }
 
-// needsTimeSeries reports whether any run has phases, or is an open loop with faults, whose recovery only a time series shows.
+// needsTimeSeries reports whether any run has phases or faults, whose course only a time series shows.
 func (s *Spec) needsTimeSeries() bool {
 	if !slices.ContainsFunc([]string{"fault", "crash", phasesName, rowsName, conditionalName}, s.given.has) {
 		return false // No run has faults by default, and expanding a large sweep is slow.
 	}
 	runs, _ := s.Expand() // an invalid spec has no figures
-	return slices.ContainsFunc(runs, func(r Run) bool { return r.changesOverTime() || r.Rate > 0 && r.HasFaults() })
+	return slices.ContainsFunc(runs, func(r Run) bool { return r.changesOverTime() || r.HasFaults() })
 }
 
 const togetherName = "together"

@@ -22,23 +22,30 @@ const rowsName = "rows"
 func rowsField() Field {
 	return Field{
 		Name: rowsName, Kind: KindText, Many: true,
-		Want: "NAME = PROTOCOL, optionally with values of settings and parameters, such as Oldest = 2pl victim=oldest pipeline=true",
-		Help: "named variants of the protocols, which are the only ones to run; the summary then shows full tables",
+		Want: "NAME = PROTOCOL, optionally with values of settings and parameters and a colour, such as Oldest = 2pl victim=oldest colour=red",
+		Help: "named variants of the protocols, which are the only ones to run, in the order of the tables and legends",
 	}
 }
 
-// splitRow checks the name and the protocol of a row. It cannot check the settings, because fieldTable refers to it, which
+// splitRow checks the name, the protocol and the colour of a row. It cannot check the settings, because fieldTable refers to it, which
 // would create an initialization cycle.
 func splitRow(text string) (namedrows.Row, *txnproto.Protocol, error) {
-	name, variant, _ := strings.Cut(text, " = ")
-	row, words := namedrows.Row{Name: name, Variant: variant}, strings.Fields(variant)
+	row := namedrows.Parse(text)
+	words := strings.Fields(row.Variant)
 	if len(words) == 0 {
 		f := rowsField()
 		return row, nil, f.invalid(text)
 	}
 	p, err := ProtocolNamed(words[0])
 	if err != nil {
-		return row, nil, fmt.Errorf("%s: %s: %w", rowsName, name, err)
+		return row, nil, fmt.Errorf("%s: %s: %w", rowsName, row.Name, err)
+	}
+	switch {
+	case row.Colour == "":
+	case slices.ContainsFunc(namedrows.ColourKeys, func(key string) bool { return hasParam(p.Params, key) && strings.Contains(text, " "+key+"=") }):
+		row = namedrows.Row{Name: row.Name, Variant: strings.TrimPrefix(text, row.Name+" = ")}
+	case !slices.Contains(namedrows.Colours, row.Colour):
+		return row, nil, fmt.Errorf("%s: %s: colour: %.80q is not allowed: want one of %s", rowsName, row.Name, row.Colour, strings.Join(namedrows.Colours, ", "))
 	}
 	return row, p, nil
 }
@@ -113,6 +120,9 @@ func isRowDesign(setting string) bool {
 // assign parses NAME=VALUE. NAME is a parameter of the row's protocol, or else a setting, or else a workload parameter.
 func (row *namedRow) assign(word string) error {
 	name, value, ok := strings.Cut(word, "=")
+	if slices.Contains(namedrows.ColourKeys, name) && !hasParam(row.protocol.Params, name) { // splitRow has taken the first
+		return fmt.Errorf("%q is not allowed: want one colour, such as %s=red", word, name)
+	}
 	if !ok {
 		return fmt.Errorf("%q has no value: want NAME=VALUE, without spaces around the =", word)
 	}

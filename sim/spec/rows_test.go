@@ -162,3 +162,22 @@ func TestRowsTakeLinearTime(t *testing.T) {
 		}
 	}
 }
+
+func TestAColourIsNoPartOfARun(t *testing.T) {
+	s := New()
+	if err := s.Load("rows.yaml", []byte("rows: [A = occ color=Red pipeline=true]")); err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(s.Rows()); got != "[{A occ pipeline=true red}]" {
+		t.Errorf("got the rows %s", got)
+	}
+	for row, want := range map[string]string{
+		"A = occ colour=mauve":           `A: colour: "mauve" is not allowed: want one of blue, orange,`,
+		"A = occ colour=red colour=blue": "want one colour",
+		"A = occ colour=":                "want one colour",
+	} {
+		if _, err := rowRuns("rows: ["+row+"]", ""); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", row, err, want)
+		}
+	}
+}

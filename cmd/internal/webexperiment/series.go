@@ -9,6 +9,7 @@ import (
 	"interleave/reports/analysis/runset"
 	"interleave/reports/render/label"
 	"interleave/reports/render/seriesstyle"
+	"interleave/reports/result"
 )
 
 // seriesName identifies a protocol with its parts and parameters.
@@ -17,7 +18,8 @@ type seriesName struct {
 	protocol string
 	details  []string
 	weak     bool
-	row      string // the name of its named row, which replaces all others
+	run      *result.Result // one of its runs; nil if a search has only its label
+	row      string         // the name of its named row, which replaces all others
 }
 
 // nameOf splits a label such as "2pl commit=staged", which begins with a protocol.
@@ -37,7 +39,7 @@ func namesIn(ranked *rank.View) (names []seriesName) {
 		return slices.Index(protocols, a.Runs[0].Protocol()) - slices.Index(protocols, b.Runs[0].Protocol())
 	})
 	for _, v := range rank.InRowOrder(all) {
-		name := seriesName{id: v.ID, protocol: v.Runs[0].Protocol(), details: v.Details, weak: !v.Serializable()}
+		name := seriesName{id: v.ID, protocol: v.Runs[0].Protocol(), details: v.Details, weak: !v.Serializable(), run: v.Runs[0]}
 		if v.Runs[0].Row != nil {
 			name.row = v.Name
 		}
@@ -70,11 +72,14 @@ type seriesSet struct {
 
 // newSeriesSet ignores repeated names.
 func newSeriesSet(names []seriesName) seriesSet {
-	protocolOf := map[string]string{}
+	protocolOf, runOf := map[string]string{}, map[string]*result.Result{}
 	for _, n := range names {
-		protocolOf[n.id] = n.protocol
+		protocolOf[n.id], runOf[n.id] = n.protocol, n.run
 	}
 	styles, set := seriesstyle.Assign(protocolOf), seriesSet{byID: map[string]series{}}
+	if slices.ContainsFunc(names, func(n seriesName) bool { return n.row != "" }) {
+		styles = seriesstyle.AssignRuns(runOf)
+	}
 	for _, n := range names {
 		if _, known := set.byID[n.id]; known {
 			continue

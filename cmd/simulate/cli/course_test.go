@@ -59,7 +59,7 @@ func TestRowsSelectVariants(t *testing.T) {
 		"distribution: uniform\nreplication: none\nrequests: 5\nwarmup: 0s\nrows: "
 	const rows = "[Optimistic = occ retry=fixed, Blocking = 2pl victim=oldest retry=immediate]"
 	out, errs, code := command(sim.Run, sweep+rows, "run", "--spec", "-", "--jobs", "1")
-	want := regexp.MustCompile(`─\nOptimistic +occ retry=fixed .*\nBlocking +2pl victim=oldest retry=immediate .*\n +to retry=immediate .*\n +to retry=fixed .*\n\n`)
+	want := regexp.MustCompile(`\nOptimistic .*\nBlocking .*\nto retry=immediate .*\nto retry=fixed .*\n\nOptimistic = occ retry=fixed; Blocking = 2pl victim=oldest retry=immediate\n`)
 	if code != exitOK || !want.MatchString(out) {
 		t.Errorf("exit %d, want the named rows and both variants of to:\n%s%s", code, out, errs)
 	}
@@ -83,7 +83,7 @@ func TestRowsAssignFullReplication(t *testing.T) {
 	const sweep = "rows: [A = calvin full-replication=sync, B = slog full-replication=async]\nprotocol: [calvin, slog]\n" +
 		"full-replication: [sync, async]\nregions: three-zones\nreplication: quorum\ndistribution: uniform\nclients: [3, 6]\nrequests: 20\nwarmup: 0s\n"
 	out, errs, code := command(sim.Run, sweep, "run", "--spec", "-")
-	want := regexp.MustCompile(`by clients\n\nname .* 3 +6\n─.*\nA +calvin full-replication=sync( +~?[\d,.]+){2}\nB +slog full-replication=async( +~?[\d,.]+){2}\n\n`)
+	want := regexp.MustCompile(`(clients [36]\nA .*/s.*\nB \(async\) .*/s.*\n\n){2}A = calvin full-replication=sync; B = slog full-replication=async\n`)
 	if code != exitOK || !want.MatchString(out) {
 		t.Errorf("exit %d, want one table with two full rows:\n%s%s", code, out, errs)
 	}

@@ -190,7 +190,7 @@ func TestSweepOfIdenticalRunsSaysSo(t *testing.T) {
 func testHeadlines(t *testing.T) {
 	e := caveatExamples[caveat.NoFault]
 	before := map[string]string{
-		"run --format answer": "95% CI", "run --format table": "Summary", "run --html": `<div class="tables">`, "run --figures": "Settings:",
+		"run --format answer": "95% CI", "run --format table": "Summary", "run --html": `<div class="tables">`, "run --figures": "Simulated with",
 		"run --until": "Highest load", "tune": "tuned change", "sensitivity": "against the next", "webexperiment": `"Facts"`,
 		"compare --format text": "identical to the baseline",
 	}

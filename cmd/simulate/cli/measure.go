@@ -139,7 +139,7 @@ func (cmd *measureCommand) plan() (*measure.Study, error) {
 	if files := protofile.Loaded(); len(files) > 0 && cmd.listen != "" {
 		return nil, badf("listen: %s is a protocol in a file, which other machines would not execute: want no --listen", files[0].Path)
 	}
-	if err := cmp.Or(cmd.output.resolve(), checkDataDir(cmd.dataDir)); err != nil {
+	if err := cmp.Or(cmd.output.resolve(cmd.store.Dir), checkDataDir(cmd.dataDir)); err != nil {
 		return nil, err
 	}
 	cmd.settings.steady = true

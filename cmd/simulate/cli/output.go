@@ -22,7 +22,6 @@ import (
 	"interleave/reports/render/export"
 	"interleave/reports/render/figures"
 	"interleave/reports/render/findings"
-	"interleave/reports/render/namedrows"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/plot"
 	"interleave/reports/render/prose"
@@ -79,10 +78,10 @@ func (o *output) define(c *cobra.Command) {
 	o.files.defineCharts(c)
 }
 
-// resolve rejects conflicting flags, and turns --details into the table format.
-func (o *output) resolve() error {
+// resolve rejects conflicting flags, and turns --details into the table format. out is the directory of --out, if any.
+func (o *output) resolve(out string) error {
 	switch {
-	case o.files.charts != nil && o.files.figures == "":
+	case o.files.charts != nil && o.files.figures == "" && out == "":
 		return badf("charts: no output directory: want --figures DIR")
 	case !o.details:
 	case o.format.isText():
@@ -93,7 +92,7 @@ func (o *output) resolve() error {
 	return nil
 }
 
-// record merges --metric and the flags of the layout with the spec's keys, and checks the layout against the runs.
+// record merges --metric, --charts and the flags of the layout with the spec's keys, and checks the layout against the runs.
 func (o *output) record(s *spec.Spec, runs []spec.Run) error {
 	switch ranking, name := &o.metrics.rank, s.Get("metric"); {
 	case ranking.given == nil && name != "":
@@ -102,6 +101,11 @@ func (o *output) record(s *spec.Spec, runs []spec.Run) error {
 		}
 	case ranking.given != nil:
 		if err := s.Set("metric", ranking.String()); err != nil {
+			return bad(err)
+		}
+	}
+	if o.files.charts != nil && o.files.figures == "" { // They are those of --out.
+		if err := s.Set("figures", o.files.charts.String()); err != nil {
 			return bad(err)
 		}
 	}
@@ -144,8 +148,7 @@ func (o *output) ranking(s *spec.Spec) overview.Ranking {
 	return o.metrics.rank.by.WithLayout(htmlreport.Layout(s))
 }
 
-// print prints the results on standard output. If the spec names the rows, their x-axis or their base,
-// the summary shows full tables.
+// print prints the results on standard output.
 func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	if o.format.isDataOnly() {
 		o.noteFindings(results)
@@ -174,11 +177,7 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 		if measured, _ := runset.Paired(results); measured != nil && (s.Get("x") != "" || s.Get("relative-to") != "") {
 			o.env.note("with measurements, --x and --relative-to apply only to the charts")
 		}
-		if s.Rows() != nil || namedrows.Any(results) || s.Get("x") != "" || s.Get("relative-to") != "" {
-			err = by.WriteTables(text, results, width, s.Rows())
-		} else {
-			err = by.WriteAnswer(text, results, width)
-		}
+		err = by.WriteAnswer(text, results, width)
 	}
 	o.env.show(text.String())
 	return err

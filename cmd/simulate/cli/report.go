@@ -14,7 +14,6 @@ import (
 	"interleave/experiments/formerdefaults"
 	"interleave/experiments/htmlreport"
 	"interleave/internal/base/input"
-	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/analysis/runset"
@@ -29,8 +28,9 @@ type reportCommand struct {
 	env    *environment
 	output output
 
-	unmeasured []string // the commands of the runs that any of the measurements lacks
-	missing    []string // those that any of the result files lacks
+	experiment *spec.Spec // has the metric and the layout of the results, if they are of one directory
+	unmeasured []string   // the commands of the runs that any of the measurements lacks
+	missing    []string   // those that any of the result files lacks
 }
 
 func newReportCommand(env *environment) *cobra.Command {
@@ -64,7 +64,7 @@ calibrate, or one file written by the last three with --format json.`,
 }
 
 func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
-	if err := cmd.output.resolve(); err != nil {
+	if err := cmd.output.resolve(""); err != nil {
 		return err
 	}
 	for _, path := range paths {
@@ -84,10 +84,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	if err != nil {
 		return err
 	}
-	o, experiment := &cmd.output, spec.New()
-	if len(paths) == 1 {
-		experiment = cmp.Or(store.SpecIn(paths[0]), experiment)
-	}
+	o, experiment := &cmd.output, cmp.Or(cmd.experiment, spec.New())
 	if name := experiment.Get("metric"); name != "" && o.metrics.rank.given == nil {
 		o.metrics.rank.given = []string{name}
 	}
@@ -174,14 +171,13 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(results, runset.IsMeasured) { // They have their rows.
-			cmd.unmeasured = append(cmd.unmeasured, store.Unmeasured(path, results)...)
-		} else if s := store.SpecIn(path); s != nil && addsToResults(s) {
-			if _, err := s.Expand(); err == nil { // This version may refuse the spec of another.
-				results = store.NameRows(s, results)
-			}
+		results, s := store.Present(path, results, cmd.env.err)
+		if len(paths) == 1 {
+			cmd.experiment = s
 		}
-		if len(results) > 0 && !slices.ContainsFunc(results, runset.IsMeasured) {
+		if slices.ContainsFunc(results, runset.IsMeasured) {
+			cmd.unmeasured = append(cmd.unmeasured, store.Unmeasured(path, results)...)
+		} else if len(results) > 0 {
 			cmd.missing = append(cmd.missing, results[0].Missing()...)
 		}
 		results = namedrows.Renumber(all, results)
@@ -204,11 +200,6 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 		store.Sort(all)
 	}
 	return all, nil
-}
-
-// addsToResults reports whether a spec says something about its runs that their files do not; see store.NameRows.
-func addsToResults(s *spec.Spec) bool {
-	return s.HasAutoSeeds() || slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return s.Texts(name) != nil })
 }
 
 // provenance identifies the program that produced the runs at a path. An empty field is unknown.

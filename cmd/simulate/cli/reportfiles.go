@@ -32,7 +32,7 @@ func (f *reportFiles) define(c *cobra.Command) {
 
 // defineCharts adds --charts to c.
 func (f *reportFiles) defineCharts(c *cobra.Command) {
-	c.Flags().Var(&f.charts, "charts", "with --figures, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
+	c.Flags().Var(&f.charts, "charts", "with --figures or --out, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
 	completeWith(c, "charts", charts.Kinds())
 }
 

@@ -74,7 +74,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if cmd.wall && cmd.out != "" {
 		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
 	}
-	if err := cmd.output.resolve(); err != nil {
+	if err := cmd.output.resolve(cmd.out); err != nil {
 		return err
 	}
 	cmd.settings.addsSeeds = mode.addsSeeds

@@ -10,6 +10,7 @@ import (
 	"interleave/experiments/formerdefaults"
 	"interleave/experiments/sensitivity"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/protofile"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/reports"
@@ -65,13 +66,19 @@ func storedSweep(paths []string, results []*reports.Result) string {
 	if results[0].Peak != nil {
 		first = runset.Arguments(runset.RequestedCommand(results[0]))
 	}
+	var files []string // the flags that load the protocols which this command has not
+	for _, r := range results {
+		if f := r.ProtocolFile; f != nil && protofile.Named(r.Protocol()) == nil && !slices.Contains(files, "./"+f.Name) {
+			files = append(files, "--"+protofile.Flag, "./"+f.Name)
+		}
+	}
 	switch {
 	case slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Measured != nil }):
 		return ""
 	case len(paths) > 1, kindAt(paths[0]) == searchDir:
 		return first
-	case store.SpecIn(paths[0]) != nil:
-		return shell.Join("--spec", filepath.ToSlash(filepath.Join(paths[0], store.SpecFile)))
+	case store.SpecIn(paths[0]) != nil, files != nil && store.Exists(paths[0], store.SpecFile):
+		return shell.Join(append([]string{"--spec", filepath.ToSlash(filepath.Join(paths[0], store.SpecFile))}, files...)...)
 	}
 	s, runs := sweepOf(results)
 	if s == nil {

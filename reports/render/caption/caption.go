@@ -15,9 +15,10 @@ import (
 
 // Caption describes one figure.
 type Caption struct {
-	File      string   // the name of the figure's PDF file
-	Sentences []string // what it shows, its settings, and the meaning of its marks; full stops are optional
-	Caveats   []string
+	File string // the name of the figure's PDF file
+	// Sentences are the text to print: what it shows, its main settings, and the meaning of its marks. Full stops are optional.
+	Sentences []string
+	Notes     []string // are for the author: the findings with their remedies, and all settings
 	Commands  []string // those that repeat its runs
 	Redraw    string   // the command that draws it from saved results, if any
 }
@@ -36,7 +37,7 @@ func IsFile(name string) bool {
 }
 
 // mainKinds has the beginnings of the file names of the figures that answer a question, the most direct answer first.
-var mainKinds = []string{"metric", "throughput", "load-curve-p99", "aborts", "latency", "tuned", "pareto"}
+var mainKinds = []string{"metric", "throughput", "load-curve-p99", "aborts", "latency", "over-time-commits", "tuned", "pareto"}
 
 // Main selects the few figures to look at first, given the file names of all in any order. Except for the most direct
 // kind, it takes either all figures of a kind or none.
@@ -55,7 +56,7 @@ func Main(files []string) (main []string) {
 	kinds = append([]string{"over-time-phases"}, kinds...)
 	for _, kind := range kinds {
 		ofKind := slices.DeleteFunc(slices.Clone(files), func(name string) bool {
-			return !strings.HasPrefix(name, kind) || strings.HasPrefix(name, "latency-cdf")
+			return !strings.HasPrefix(name, kind) || strings.HasPrefix(name, "latency-cdf") || slices.Contains(main, name)
 		})
 		if len(main) == 0 || len(main)+len(ofKind) <= few {
 			main = append(main, ofKind...)
@@ -90,8 +91,14 @@ func Text(all []Caption) string {
 func (c *Caption) write(b *strings.Builder) {
 	const maxCommands = 12
 	fmt.Fprintf(b, "\n\n%s\n%s\n", c.File, strings.Repeat("-", min(layout.Width(c.File), layout.ScreenWidth)))
-	writeParagraph(b, c.Sentences)
-	writeParagraph(b, c.Caveats)
+	b.WriteString("\n")
+	writeParagraph(b, "", "", c.Sentences...)
+	if len(c.Notes) > 0 {
+		b.WriteString("\nFor the author, and no part of the caption:\n")
+	}
+	for _, note := range c.Notes {
+		writeParagraph(b, "  - ", "    ", note)
+	}
 	if len(c.Commands) > maxCommands {
 		writeCommands(b, "Repeat the first runs (the CSV file has all commands):", c.Commands[0])
 	} else if len(c.Commands) > 0 {
@@ -102,14 +109,14 @@ func (c *Caption) write(b *strings.Builder) {
 	}
 }
 
-func writeParagraph(b *strings.Builder, sentences []string) {
+func writeParagraph(b *strings.Builder, first, indent string, sentences ...string) {
 	var words []string
 	for _, s := range sentences {
 		s = input.Printable(strings.ReplaceAll(prose.Breakable(s), "`", ""))
 		words = append(words, strings.Fields(strings.TrimSuffix(s, ".")+".")...)
 	}
 	if words != nil {
-		fmt.Fprintf(b, "\n%s\n", strings.Join(layout.Fill("", "", words, layout.ScreenWidth), "\n"))
+		fmt.Fprintf(b, "%s\n", strings.Join(layout.Fill(first, indent, words, layout.ScreenWidth), "\n"))
 	}
 }
 

@@ -23,10 +23,10 @@ func TestMainFigures(t *testing.T) {
 func TestTextBeginsWithTheMainFigures(t *testing.T) {
 	got := Text([]Caption{
 		{File: "time.pdf", Sentences: []string{"Time"}},
-		{File: "aborts.pdf", Sentences: []string{"Aborts", "Bars."}, Caveats: []string{"`OCC` failed."}, Commands: []string{"simulate run"}},
+		{File: "aborts.pdf", Sentences: []string{"Aborts", "Bars."}, Notes: []string{"`OCC` failed."}, Commands: []string{"simulate run"}},
 	})
 	const want = "Start with: aborts.pdf Each figure comes as PDF and SVG, with its data as CSV. " +
-		"aborts.pdf ---------- Aborts. Bars. OCC failed. Repeat the runs: simulate run time.pdf -------- Time."
+		"aborts.pdf ---------- Aborts. Bars. For the author, and no part of the caption: - OCC failed. Repeat the runs: simulate run time.pdf -------- Time."
 	if strings.Join(strings.Fields(got), " ") != want {
 		t.Errorf("got:\n%s", got)
 	}

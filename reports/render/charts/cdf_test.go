@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/percentile"
+	"interleave/reports/analysis/rank"
 	"interleave/reports/render/overview"
 	"interleave/reports/result"
 )
@@ -56,10 +58,19 @@ func TestLatencyCDF(t *testing.T) {
 }
 
 func TestEachNineOfACDFHasTheSameHeight(t *testing.T) {
-	p := newCDFPlot(&Set{}, nil)
+	p := newCDFPlot(&Set{view: &rank.View{}}, nil)
 	for nines, percent := range []float64{0, 90, 99, 99.9} {
 		if got := 3 * (plotBottom - p.heightOf(percent)) / (plotBottom - cdfTop); math.Abs(got-float64(nines)) > 1e-9 {
 			t.Errorf("%v%% is at %v thirds of the axis, want %d", percent, got, nines)
+		}
+	}
+}
+
+func TestALinearCDFHasEqualStepsUpTo100Percent(t *testing.T) {
+	p := newCDFPlot(&Set{view: &rank.View{Layout: dimension.Layout{YScale: dimension.Linear}}}, nil)
+	for _, percent := range []float64{0, 50, 90, 100} {
+		if got := 100 * (plotBottom - p.heightOf(percent)) / (plotBottom - cdfTop); math.Abs(got-percent) > 1e-9 {
+			t.Errorf("%v%% is at %v%% of the axis", percent, got)
 		}
 	}
 }

@@ -1,26 +1,30 @@
 package charts
 
 import (
-	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/percentile"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/seriesstyle"
 )
 
-// cdfPlot draws distributions of latency. Its vertical axis is logarithmic in 1 / (1 - share), so that 90%, 99% and
-// 99.9% are equally far apart. The latency of an unfinished request is unknown, so it has no place on a line. If that
+// cdfPlot draws distributions of latency. Unless the layout asks for a linear one, its vertical axis is logarithmic in
+// 1 / (1 - share), so that 90%, 99% and 99.9% are equally far apart.
+//
+// The latency of an unfinished request is unknown, so it has no place on a line. If that
 // hides the tail, its age is marked in a strip below the lines, on the same horizontal axis.
 type cdfPlot struct {
 	set    *Set
 	all    []distribution
+	linear bool
 	x      axis
 	y      *draw.Scale
-	ticks  []float64 // the percentiles that have a grid line and markers
+	ticks  []float64 // the percentiles that have a grid line
 	canvas draw.Canvas
 }
 
@@ -32,11 +36,14 @@ const (
 
 func newCDFPlot(s *Set, all []distribution) *cdfPlot {
 	var times []float64 // that the horizontal axis must cover
-	commits := uint64(1000)
+	commits, linear := uint64(1000), s.view.Layout.YScale == dimension.Linear
 	for _, d := range all {
 		commits = max(commits, d.latencies.Count())
 		// The fastest 1% lie on the horizontal axis anyway.
-		times = append(times, float64(d.latencies.At(1)), float64(d.maxLatency), float64(d.threshold))
+		times = append(times, float64(d.latencies.At(1)), float64(d.maxLatency))
+		if !linear {
+			times = append(times, float64(d.threshold))
+		}
 		if oldest := d.unfinished.At(100); oldest > d.maxLatency {
 			times = append(times, float64(oldest))
 		}
@@ -45,18 +52,27 @@ func newCDFPlot(s *Set, all []distribution) *cdfPlot {
 	if len(times) == 0 { // Every cost is zero.
 		times = []float64{1}
 	}
-	return &cdfPlot{
-		set: s, all: all,
+	p := &cdfPlot{
+		set: s, all: all, linear: linear,
 		x: timeAxis("Latency", draw.ByFactors(slices.Min(times), slices.Max(times), plotLeft, s.width-rightMargin)),
 		y: &draw.Scale{From: 1, To: float64(commits), Start: plotBottom, End: cdfTop, Logarithmic: true},
 		ticks: slices.DeleteFunc([]float64{50, 90, 99, 99.9, 99.99}, func(p float64) bool {
 			return percentile.MinSamples(p) > commits
 		}),
 	}
+	if linear {
+		p.y, p.ticks = draw.UpTo(100, 5, plotBottom, cdfTop), []float64{20, 40, 60, 80, 100}
+	}
+	return p
 }
 
 // heightOf returns the vertical position of a percentile.
-func (p *cdfPlot) heightOf(percent float64) float64 { return p.y.At(100 / (100 - percent)) }
+func (p *cdfPlot) heightOf(percent float64) float64 {
+	if p.linear {
+		return p.y.At(percent)
+	}
+	return p.y.At(100 / (100 - percent))
+}
 
 // draw returns the picture, which leaves room for a title, and its height.
 func (p *cdfPlot) draw() (*draw.Canvas, float64) {
@@ -78,32 +94,28 @@ func (p *cdfPlot) draw() (*draw.Canvas, float64) {
 	for i := range p.all {
 		p.line(&p.all[i])
 	}
-	for _, percent := range p.ticks {
-		p.markPercentile(percent)
+	for i := range p.all { // No line may cover a marker.
+		p.markers(i)
 	}
 	return c, p.unfinished(height)
 }
 
-// thresholds draws the starvation threshold. If protocols differ in it, each has a line in its own colour.
+// thresholds draws the starvation threshold or, if the protocols differ in it, the lowest and the highest.
 func (p *cdfPlot) thresholds() {
-	known := slices.DeleteFunc(slices.Clone(p.all), func(d distribution) bool { return d.threshold <= 0 })
-	if len(known) == 0 {
+	var known []int64
+	for _, d := range p.all {
+		if d.threshold > 0 {
+			known = append(known, d.threshold)
+		}
+	}
+	if known == nil || p.linear {
 		return
 	}
-	slices.SortStableFunc(known, func(a, b distribution) int { return cmp.Compare(a.threshold, b.threshold) })
-	least, most := known[0].threshold, known[len(known)-1].threshold
+	least, most := slices.Min(known), slices.Max(known)
 	c, x := &p.canvas, p.x.At(float64(least))
-	label := "late after " + units.Time(least)
-	if least == most {
-		c.Line("range d1", x, cdfTop-4, x, plotBottom)
-	} else {
-		label += " to " + units.Time(most)
-		for _, d := range known {
-			own := p.x.At(float64(d.threshold))
-			c.Begin(p.set.class(d.variant), displayName(d.variant)+": late after "+units.Time(d.threshold))
-			c.Line("spread d1", own, cdfTop-4, own, plotBottom)
-			c.End()
-		}
+	label := "late after " + strings.Join(slices.Compact([]string{units.Time(least), units.Time(most)}), " to ")
+	for _, ns := range slices.Compact([]int64{least, most}) {
+		c.Line("axis d1", p.x.At(float64(ns)), cdfTop-4, p.x.At(float64(ns)), plotBottom)
 	}
 	half := float64(draw.TextWidth(label) / 2)
 	c.Text("mark", min(max(x, plotLeft+half), p.set.width-half), cdfTop-8, draw.Middle, label)
@@ -121,9 +133,12 @@ func (p *cdfPlot) line(d *distribution) {
 	slower := total
 	for i, b := range d.latencies {
 		x := p.x.At(float64(b.Max()))
-		// 100% is infinitely high, so the line ends at the level of the last request but one.
-		for _, above := range []uint64{slower, max(slower-b.Count, 1)} {
-			y := p.y.At(float64(total) / float64(above))
+		// On the logarithmic axis 100% is infinitely high, so the line ends at the level of the last request but one.
+		for _, above := range []uint64{slower, slower - b.Count} {
+			y := p.y.At(float64(total) / float64(max(above, 1)))
+			if p.linear {
+				y = p.heightOf(100 * float64(total-above) / float64(total))
+			}
 			if max(x-lastX, lastY-y) >= cdfResolution || i == len(d.latencies)-1 {
 				path.Line(x, y)
 				lastX, lastY = x, y
@@ -139,15 +154,25 @@ func (p *cdfPlot) line(d *distribution) {
 	p.canvas.End()
 }
 
-// markPercentile marks a percentile on each line that has enough commits for it.
-func (p *cdfPlot) markPercentile(percent float64) {
-	for _, d := range p.all {
-		if ns, defined := d.at(percent); defined && !p.set.predictions.isPredicted(d.variant.Name) {
-			p.canvas.Begin(p.set.class(d.variant), "")
-			p.marker(&d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
-			p.canvas.End()
+// markers marks the percentiles for which the line with the given index has enough commits.
+func (p *cdfPlot) markers(index int) {
+	d, percents := &p.all[index], p.ticks
+	if p.set.predictions.isPredicted(d.variant.Name) {
+		return
+	}
+	if p.linear {
+		percents = nil
+		for _, share := range staggered(index, len(p.all)) {
+			percents = append(percents, min(max(math.Round(100*share), 1), 99))
 		}
 	}
+	p.canvas.Begin(p.set.class(d.variant), "")
+	for _, percent := range percents {
+		if ns, defined := d.at(percent); defined {
+			p.marker(d, ns, p.heightOf(percent), metric.Percentile(percent).Short+" "+units.Time(ns))
+		}
+	}
+	p.canvas.End()
 }
 
 func (p *cdfPlot) marker(d *distribution, ns int64, y float64, tooltip string) {
@@ -186,7 +211,7 @@ func (p *cdfPlot) unfinished(y float64) float64 {
 		c.Path("spread", strokes)
 		p.marker(&d, oldest, y, units.Count(count)+" unfinished, the oldest for "+units.Time(oldest))
 		c.End()
-		if d.threshold > 0 {
+		if d.threshold > 0 && !p.linear {
 			x := p.x.At(float64(d.threshold))
 			c.Line("range", x, y-5, x, y+5)
 		}

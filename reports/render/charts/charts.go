@@ -98,7 +98,7 @@ type Group struct {
 type Set struct {
 	Overview   *overview.Overview
 	Protocols  []Protocol     // in the order that all charts and legends share
-	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.Assign
+	styles     map[string]int // the style of each protocol, by Protocol.Name; see seriesstyle.AssignRuns
 	positions  map[string]int // the position of each protocol's named row, by Protocol.Name
 	view       *rank.View
 	confs      []*configuration
@@ -113,8 +113,9 @@ type Set struct {
 	shared     string   // the leading words that all protocol names share
 
 	predictions predictions
-	optima      map[*reports.Result]bool  // see plot.Rings
-	facts       []string                  // see sharedFacts
+	optima      map[*reports.Result]bool // see plot.Rings
+	setup       string                   // see sharedFacts
+	facts       []string
 	ofRanking   map[rank.By]findings.List // the findings that all charts of a metric share
 
 	format
@@ -151,20 +152,20 @@ func newSet(o *overview.Overview, f format) *Set {
 	if s.view == nil { // The caller has built the overview.
 		s.view = &rank.View{Comparison: rank.Compare(rank.By{}, runsIn(s.confs...))}
 	}
-	bases := map[string]string{}
+	firstRuns := map[string]*reports.Result{}
 	for _, conf := range s.confs {
 		s.captions[conf.title] = conf.label
 		for _, v := range variantsIn(conf) {
 			if s.indexOf(v) < 0 {
 				s.Protocols = append(s.Protocols, protocolOf(v))
-				bases[v.Name], s.positions[v.Name] = v.Runs[0].Protocol(), runset.RowPosition(v.Runs[0])
+				firstRuns[v.Name], s.positions[v.Name] = v.Runs[0], runset.RowPosition(v.Runs[0])
 			}
 			s.confOf[v] = conf
 		}
 	}
 	s.predictions = predictionsOf(s.confs)
 	s.sortProtocols()
-	s.styles = s.predictions.styles(bases)
+	s.styles = s.predictions.styles(firstRuns)
 	if runset.Committed(runsIn(s.confs...)) > 0 {
 		s.panels, s.optima = s.panelsAlong(s.view.Axis), plot.Rings(s.view)
 	}

@@ -117,7 +117,7 @@ func (p *curvePlot) draw() (*draw.Canvas, float64) {
 		at := p.labels.placeAlong(b.String(), y)
 		p.canvas.Text("mark", at.x, at.y, draw.Middle, b.String())
 	}
-	for i := range peaks {
+	for i := 0; i < len(peaks) && !p.allRising(); i++ {
 		p.labelPeak(&peaks[i])
 	}
 	return p.canvas, height
@@ -258,6 +258,11 @@ func (p *loadPanel) exclusionText(at *loadPoint) string {
 	}
 }
 
+// allRising reports whether no curve of a sweep of several has a peak, so that their labels would all be the same.
+func (p *loadPanel) allRising() bool {
+	return !p.searched && len(p.curves) > 1 && !slices.ContainsFunc(p.curves, func(c loadCurve) bool { return !c.rising })
+}
+
 // footnotes explains the symbols that the panel uses, and what it leaves out. drawn has the kinds of caveat that the
 // symbols stand for.
 func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
@@ -290,10 +295,11 @@ func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
 		}
 	}
 	note(p.searched, "Lines: short runs of the search, as the "+load+" rises")
-	note(!p.searched, "Lines: as the "+load+" rises")
+	note(!p.searched, "Each line follows a rising "+load)
 	note(ringed && p.searched, "Rings: peaks, measured again on other seeds")
 	note(ringed && !p.searched, "Rings: highest sustained throughput")
-	note(rising, "≥ no peak found: throughput is highest at the highest load")
+	note(rising && !p.allRising(), "≥ no peak found: throughput is highest at the highest load")
+	note(p.allRising(), "No line reaches its peak: throughput is highest at the highest load")
 	note(crosses != nil, "× "+strings.Join(slices.Compact(slices.Sorted(slices.Values(crosses))), ", or "))
 	note(omitted > 0, "Not shown: "+units.Plural(omitted, "load")+" at which a run failed or nothing committed")
 	return notes, drawn

@@ -21,33 +21,39 @@ import (
 // Description returns the caption that goes with Figure.
 func (c *Chart) Description() caption.Caption {
 	caveats, _ := c.subject.caveats()
-	d := caption.Caption{
-		File: c.FileName() + ".pdf", Sentences: []string{cmp.Or(c.shows, c.Title)},
-		Commands: c.commands,
+	found := c.subject.findings(caveats)
+	d := caption.Caption{File: c.FileName() + ".pdf", Sentences: []string{cmp.Or(c.shows, c.Title)}, Commands: c.commands}
+	if values := c.Caption(); values != "" && (values != "zipfian keys" || !strings.Contains(c.shows, "Zipfian")) {
+		d.Sentences[0] = strings.TrimSuffix(d.Sentences[0], ".") + ", for " + values
 	}
-	critical, others := c.subject.findings(caveats).Sentences(note.SeverityInfo)
-	d.Sentences, d.Caveats = append(d.Sentences, critical...), append(others, c.captionOnly...)
-	settings := append([]string{c.Caption()}, c.facts...)
+	d.Notes = slices.Concat(slices.Concat(found.Sentences(note.SeverityInfo)), c.captionOnly, c.remarks, c.subject.measurements().Machines())
+	// The reader must learn what invalidates the figure, but has no use for the remedy.
+	grave := slices.DeleteFunc(found, func(f findings.Finding) bool {
+		explainsMark := slices.ContainsFunc(caveats, func(c caveat.Caveat) bool { return isUnfair(c) && string(c.Kind) == f.Kind })
+		return f.Severity < note.SeverityCritical && !explainsMark
+	})
+	d.Sentences = append(d.Sentences, grave.Footnotes(note.SeverityInfo)...)
+	if c.facts != nil {
+		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(c.facts, "; "))
+	}
 	if s := c.subject.set; s != nil {
-		settings = append(settings, s.sharedFacts()...)
+		setup, all := s.sharedFacts()
+		d.Sentences, d.Notes = append(d.Sentences, setup), append(d.Notes, "All settings: "+strings.Join(all, "; "))
 		d.Commands, d.Redraw = c.subject.commands(), s.redrawCommand(c.Kind)
-		if len(unfairSides(caveats)) > 0 && c.Kind != "map" { // Such a side wins no cell.
-			d.Caveats = slices.Insert(d.Caveats, 0, unfairNote)
-		}
 	}
-	if settings = slices.DeleteFunc(settings, func(text string) bool { return text == "" }); len(settings) > 0 {
-		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(settings, "; "))
+	d.Sentences = slices.Concat(d.Sentences, c.subject.starvation(), c.Explanations())
+	if c.subject.set != nil && len(unfairSides(caveats)) > 0 && c.Kind != "map" { // Such a side wins no cell.
+		d.Sentences = append(d.Sentences, unfairNote)
 	}
-	d.Sentences = slices.Concat(d.Sentences, c.subject.measurements().Machines(), c.subject.starvation(), c.Explanations(), c.remarks)
 	return d
 }
 
 // sharedFacts returns what is needed to cite the comparison, which it computes only once.
-func (s *Set) sharedFacts() []string {
+func (s *Set) sharedFacts() (setup string, all []string) {
 	if s.facts == nil {
-		s.facts = summary.Facts(s.view.Results)
+		s.setup, s.facts = summary.Facts(s.view.Results)
 	}
-	return s.facts
+	return s.setup, s.facts
 }
 
 // findings returns those of the runs shown, which have the given caveats, and of their comparison.

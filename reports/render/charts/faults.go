@@ -7,6 +7,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/reports/render/draw"
+	"interleave/reports/render/label"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
@@ -38,7 +39,7 @@ func timeOrigin(r *reports.Result) int64 {
 // shadeFaults adds the faults to a plot, and returns the new picture and its height. Each fault is a shaded band
 // behind the plot and a labelled bar below the plot. Labels inside the plot would collide with the lines and with
 // each other.
-func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []result.Fault, top, bottom float64) (*draw.Canvas, float64) {
+func (s *Set) shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []result.Fault, top, bottom float64) (*draw.Canvas, float64) {
 	const mostLabels, rowHeight, barHeight = 12, 22.0, 4.0
 	c, right := &draw.Canvas{}, x.End+rightMargin
 	for i, f := range faults {
@@ -51,7 +52,11 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []resu
 		}
 		c.End()
 		if i < mostLabels {
-			name := draw.Shortened(f.Name, right)
+			name := f.Name
+			if s.forPaper {
+				name = prose.Capitalized(label.Fault(name))
+			}
+			name = draw.Shortened(name, right)
 			c.Text("mark", min(left, right-draw.TextWidth(name)), height+17, draw.Start, name)
 			height += rowHeight
 		}

@@ -13,7 +13,7 @@ import (
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/overview"
-	"interleave/reports/render/seriesstyle"
+	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
 
@@ -29,9 +29,8 @@ func textOf(c *Chart) string {
 	return strings.Join(lines, " ")
 }
 
-// A caption must name the value of each swept setting, unless the setting varies within the figure.
-func TestCaptionsNameTheirSettings(t *testing.T) {
-	var results []*reports.Result
+// everyKindOfChart returns results with the data for all of Kinds.
+func everyKindOfChart() (results []*reports.Result) {
 	for _, ops := range []int{4, 16} {
 		for _, network := range []string{"lan", "five-regions"} {
 			for _, scene := range sweep([]string{"2pl", "occ"}, "clients", []string{"8", "16", "32"}).Overview.Scenes {
@@ -46,8 +45,13 @@ func TestCaptionsNameTheirSettings(t *testing.T) {
 			}
 		}
 	}
+	return results
+}
+
+// A caption must name the value of each swept setting, unless the setting varies within the figure.
+func TestCaptionsNameTheirSettings(t *testing.T) {
 	kinds := map[string]bool{}
-	for _, c := range New(overview.New(results)).All() {
+	for _, c := range New(overview.New(everyKindOfChart())).All() {
 		kinds[c.Kind] = true
 		run := c.Data.Rows[0].Runs[0]
 		want := []string{"ops " + run.Setting("ops"), "network " + run.Setting("network")}
@@ -79,7 +83,7 @@ func TestEveryFigureMarksAnUnfairRow(t *testing.T) {
 	for _, l := range []dimension.Layout{{}, {X: "protocol"}, {Panels: "protocol"}, {X: "protocol", Panels: "metric"}} {
 		for _, c := range ForPaper(loadSweep(l, giveUp).Overview).All() {
 			text, want := textOf(&c), slices.ContainsFunc(c.Data.Rows, gaveUp)
-			if strings.Contains(text, "OCC †") != want || slices.Contains(c.Description().Caveats, unfairNote) != want {
+			if strings.Contains(text, "OCC †") != want || slices.Contains(c.Description().Sentences, unfairNote) != want {
 				t.Errorf("%s with %+v: want a mark: %v; got %s", c.FileName(), l, want, text)
 			}
 			if regexp.MustCompile(`2pl|occ|2PL †|Gave up|Error bars`).MatchString(text) {
@@ -113,10 +117,61 @@ func TestPanelsShareTheTitleOfTheirYAxis(t *testing.T) {
 	}
 }
 
-func TestAnAblationHasTheColourOfItsProtocol(t *testing.T) {
-	c := ForPaper(sweep([]string{"occ"}, "commit", []string{"two-phase", "parallel"}).Overview).Throughput(nil)
-	if got := strings.Count(c.SVG(), `<g class="`+seriesstyle.Colour(seriesstyle.Of("occ"))); got != 2 {
-		t.Errorf("%d of 2 bars have the colour of occ in %s", got, c.SVG())
+func TestEveryFigureHasTheColourOfARow(t *testing.T) {
+	runs := loadSweep(dimension.Layout{}, func(*reports.Result) {}).view.Results
+	for _, r := range runs {
+		r.Row = &result.Row{Name: "Base", Position: 1, Definition: "2pl", Colour: "green"}
+		if r.Protocol() == "occ" {
+			r.Row = &result.Row{Name: "Ours", Position: 2, Definition: "occ", Colour: "red"}
+		}
+	}
+	green, red := draw.Series(slices.Index(draw.ColourNames, "green")), draw.Series(slices.Index(draw.ColourNames, "red"))
+	for _, c := range ForPaper(overview.New(runs)).Selected([]string{"throughput", "aborts", "latency", "load-curve"}) {
+		canvas, height := c.Figure()
+		var colours []string
+		for _, m := range regexp.MustCompile(`<g class="(c\d+)`).FindAllStringSubmatch(canvas.SVG(c.Width(), height, ""), -1) {
+			colours = append(colours, m[1])
+		}
+		if got := slices.Compact(slices.Sorted(slices.Values(colours))); !slices.Equal(got, []string{red, green}) {
+			t.Errorf("%s has the colours %v, want %s and %s", c.FileName(), got, red, green)
+		}
+	}
+}
+
+func TestCoincidingPointsAreSetSideBySide(t *testing.T) {
+	p := linePlot{x: axis{Scale: draw.UpTo(2, 2, 0, 200)}, y: axis{Scale: draw.UpTo(100, 2, 100, 0)}}
+	for _, y := range []float64{50, 51, 80} {
+		p.lines = append(p.lines, line{points: []point{{x: 1, y: y}, {x: 2, y: 10 * (y - 50)}}})
+	}
+	shifted, got := p.spreadMarkers(), ""
+	for _, l := range p.lines {
+		got += fmt.Sprint(l.points[0].shift, l.points[1].shift, "; ")
+	}
+	if want := "-3 0; 3 0; 0 0; "; got != want || !shifted {
+		t.Errorf("got the shifts %q, want %q", got, want)
+	}
+}
+
+func TestATimeSeriesHasTheMarkersOfItsLegend(t *testing.T) {
+	charts := ForPaper(overview.New(everyKindOfChart())).Selected([]string{"over-time"})
+	for _, c := range charts {
+		if got, want := strings.Count(c.SVG(), `class="point`), len(c.Legend)*len(staggered(0, 1)); got != want || got == 0 {
+			t.Errorf("%s has %d markers, want %d", c.FileName(), got, want)
+		}
+	}
+	if charts == nil {
+		t.Error("no time series was drawn")
+	}
+}
+
+func TestCaptionsGiveNoAdvice(t *testing.T) {
+	giveUp := func(r *reports.Result) { r.GivenUp, r.Classes[0].GivenUp = 50, 50 }
+	for _, c := range ForPaper(loadSweep(dimension.Layout{}, giveUp).Overview).All() {
+		d := c.Description()
+		caption, notes := strings.Join(d.Sentences, " "), strings.Join(d.Notes, " ")
+		if strings.Contains(caption, "--") || strings.Contains(caption, "Gave up") != strings.Contains(notes, "Gave up") {
+			t.Errorf("%s: want no flag, and every critical finding, in: %s", c.FileName(), caption)
+		}
 	}
 }
 

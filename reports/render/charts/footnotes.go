@@ -67,14 +67,17 @@ const unfairMark, unfairNote = "†", unfairMark + " not a like-for-like compari
 
 // unfairSides returns the names that get the unfairMark.
 func unfairSides(caveats caveat.List) map[string]bool {
-	invalid := []caveat.Kind{caveat.Failed, caveat.Unstable, caveat.NoPeak}
 	sides := map[string]bool{}
 	for _, c := range caveats {
-		if c.OtherWork() || slices.Contains(invalid, c.Kind) {
+		if isUnfair(c) {
 			sides[c.Side] = true
 		}
 	}
 	return sides
+}
+
+func isUnfair(c caveat.Caveat) bool {
+	return c.OtherWork() || slices.Contains([]caveat.Kind{caveat.Failed, caveat.Unstable, caveat.NoPeak}, c.Kind)
 }
 
 // unfairIn returns the unfairSides of a configuration. A page marks none, because its caveats are beside the charts.

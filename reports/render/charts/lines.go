@@ -30,12 +30,14 @@ type linePlot struct {
 type line struct {
 	lineLook
 	points    []point
-	noMarkers bool // it is drawn without markers, because it has many points or is a prediction
+	noMarkers bool // it is drawn without markers, because it is a prediction
+	dense     bool // it has so many points that only a few get markers
 }
 
 type point struct {
 	x, y          float64
 	interval      plot.Estimate // that of y
+	shift         float64       // moves it to the right in the picture; see spreadMarkers
 	ringed        bool
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
@@ -97,7 +99,11 @@ func (p *linePlot) draw() (*draw.Canvas, float64) {
 		c.End()
 	}
 	for i := range p.lines { // No line may cover a marker.
-		p.drawPoints(c, &p.lines[i])
+		if p.lines[i].dense {
+			p.drawFewMarkers(c, i)
+		} else {
+			p.drawPoints(c, &p.lines[i])
+		}
 	}
 	c.End()
 	return c, height
@@ -135,6 +141,25 @@ func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 			l.drawMarker(c, position{x, y})
 			c.End()
 		}
+	}
+	c.End()
+}
+
+// timeLine returns the line of a variant's time series.
+func (s *Set) timeLine(v *overview.Entry, points []point) line {
+	return line{lineLook: s.lookOf(v), points: points, noMarkers: s.predictions.isPredicted(v.Name), dense: true}
+}
+
+// drawFewMarkers draws those of the dense line with the given index.
+func (p *linePlot) drawFewMarkers(c *draw.Canvas, index int) {
+	l := &p.lines[index]
+	if l.noMarkers {
+		return
+	}
+	c.Begin(l.class, "")
+	for _, share := range staggered(index, len(p.lines)) {
+		at := l.points[int(share*float64(len(l.points)))]
+		l.drawMarker(c, position{p.at(at), p.y.At(at.y)})
 	}
 	c.End()
 }
@@ -178,6 +203,9 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 		out.lines = append(out.lines, l)
 	}
 	c.Legend = s.legend(p.confs)
+	if s.forPaper && out.spreadMarkers() { // On a screen, a reader can pick one line instead.
+		c.notes = append(c.notes, "Points that coincide are set side by side")
+	}
 	out.drawAlong(c, p.xs)
 }
 
@@ -215,7 +243,7 @@ func drawBeyond(c *draw.Canvas, bottom, end, at float64, label string) {
 // at returns the horizontal position of a point.
 func (p *linePlot) at(at point) float64 {
 	if p.swept != nil {
-		return p.swept.Place(at.x)
+		return p.swept.Place(at.x) + at.shift
 	}
 	return p.x.At(at.x)
 }

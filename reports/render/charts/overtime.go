@@ -155,7 +155,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 	c := Chart{Kind: "over-time", Of: series.name, Title: series.title, Legend: s.legend([]*configuration{conf})}
 	last, most := 0.0, series.highest(scaled)
 	for _, v := range variantsIn(conf) {
-		p.lines = append(p.lines, line{lineLook: s.lookOf(v), noMarkers: true, points: series.points(v.Runs[0])})
+		p.lines = append(p.lines, s.timeLine(v, series.points(v.Runs[0])))
 		if o := &v.Runs[0].OverTime; len(o.Commits) > 0 {
 			last = max(last, float64(timeOrigin(v.Runs[0])+int64(len(o.Commits))*o.StepNS))
 		}
@@ -186,7 +186,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 	c = s.showing(c, series.by, conf)
 	c.Canvas, c.Height = p.draw()
 	if faults != nil {
-		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults, top, plotBottom)
+		c.Canvas, c.Height = s.shadeFaults(c.Canvas, c.Height, p.x.Scale, faults, top, plotBottom)
 	}
 	c.addHeading(c.Title)
 	return c

@@ -140,11 +140,7 @@ func (s *Set) phaseChart(conf *configuration, all ...*phaseSeries) Chart {
 	const stackedHeight, gap = 100.0, 16.0
 	first, height := conf.Variants[0].Runs[0], plotBottom-top
 	c := Chart{Kind: "over-time", Of: all[0].name, Title: all[0].title + " over time"}
-	var samples []line
-	for _, place := range s.placesIn([]*configuration{conf}) {
-		samples = append(samples, line{lineLook: s.emptyLine(place).lineLook, noMarkers: true})
-	}
-	c.Legend = lineLegend(samples, s.width)
+	c.Legend = s.legend([]*configuration{conf})
 	if len(all) > 1 {
 		c.Of, c.Title, height = AllPhaseSeries, "Throughput, aborts and latency over time", stackedHeight
 	}
@@ -164,7 +160,7 @@ func (s *Set) phaseChart(conf *configuration, all ...*phaseSeries) Chart {
 	for i, series := range all {
 		p := linePlot{width: s.width, x: x, banded: true, dividers: phaseStarts(first), hidesX: i < len(all)-1}
 		for _, v := range variantsIn(conf) {
-			p.lines = append(p.lines, line{lineLook: s.lookOf(v), noMarkers: true, points: series.points(v)})
+			p.lines = append(p.lines, s.timeLine(v, series.points(v)))
 		}
 		p.y = series.axis(p.lines, height)
 		picture, bottom := p.draw()
@@ -176,7 +172,7 @@ func (s *Set) phaseChart(conf *configuration, all ...*phaseSeries) Chart {
 		y += height + gap
 	}
 	if faults := faultsOf(conf); faults != nil {
-		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, x.Scale, faults, top+nameRoom, top+y-gap)
+		c.Canvas, c.Height = s.shadeFaults(c.Canvas, c.Height, x.Scale, faults, top+nameRoom, top+y-gap)
 	}
 	c.addHeading(c.Title)
 	return c

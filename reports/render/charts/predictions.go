@@ -37,20 +37,10 @@ func predictionsOf(confs []*configuration) predictions {
 
 func (p predictions) isPredicted(name string) bool { return p != nil && p[name] == "" }
 
-// styles is seriesstyle.Assign, but gives both series of a pair one colour, and each the line of its kind.
-func (p predictions) styles(protocolOf map[string]string) map[string]int {
-	if p == nil {
-		return seriesstyle.Assign(protocolOf)
-	}
-	simulated, taken := map[string]string{}, map[string]bool{}
-	for _, name := range slices.Sorted(maps.Values(p)) {
-		protocol := protocolOf[name]
-		if taken[protocol] { // Dashes cannot tell the variants of a protocol apart here, so each needs its own colour.
-			protocol = name
-		}
-		simulated[name], taken[protocol] = protocol, true
-	}
-	styles := seriesstyle.Assign(simulated)
+// styles is seriesstyle.AssignRuns, but gives both series of a pair one colour, and each the line of its kind.
+func (p predictions) styles(runOf map[string]*reports.Result) map[string]int {
+	maps.DeleteFunc(runOf, func(name string, _ *reports.Result) bool { return p[name] != "" }) // order: each is judged alone
+	styles := seriesstyle.AssignRuns(runOf)
 	for measured, predicted := range p { // order: each sets its own keys
 		styles[measured] = seriesstyle.Solid(styles[predicted])
 		styles[predicted] = seriesstyle.Dashed(styles[predicted])

@@ -58,7 +58,7 @@ func TestNotesOfAMeasurementReachItsFigures(t *testing.T) {
 	for _, notes := range [][]note.Note{nil, {note.MachineBusy.Note()}} {
 		for kind, c := range measuredCharts(t, notes...) {
 			figure, height := c.Figure()
-			for _, text := range []string{figure.SVG(c.Width(), height, ""), fmt.Sprint(c.Description().Caveats), fmt.Sprint(c.Footnotes())} {
+			for _, text := range []string{figure.SVG(c.Width(), height, ""), fmt.Sprint(c.Description().Notes), fmt.Sprint(c.Footnotes())} {
 				if strings.Contains(text, "busy CPUs") != (notes != nil) {
 					t.Errorf("%s with the notes %v:\n%s", kind, notes, text)
 				}

@@ -9,8 +9,14 @@ const (
 	Shapes = 10
 )
 
+// ColourNames names the colours of series. The first Colours of them are those of protocols.
+var ColourNames = []string{"blue", "orange", "teal", "pink", "olive", "brown", "sky", "grey", "red", "green", "black", "purple"}
+
+// Series returns the class of the colour with the given index in ColourNames.
+func Series(i int) string { return "c" + strconv.Itoa(i) }
+
 // Protocol returns the colour class of the i-th protocol.
-func Protocol(i int) string { return "c" + strconv.Itoa(i%Colours) }
+func Protocol(i int) string { return Series(i % Colours) }
 
 // LineStyle returns the class of the i-th pattern of dashes. The first is a solid line.
 func LineStyle(i int) string { return "d" + strconv.Itoa(i%Shapes) }

@@ -35,6 +35,11 @@ var colours = []colour{
 	{"c5", "#6b4423", "#c99a75"},
 	{"c6", "#5a96d2", "#a9c9f0"},
 	{"c7", "#555f6b", "#b5bec9"},
+	// The further colours of named rows.
+	{"c8", "#b3182b", "#ff7b72"},
+	{"c9", "#35a353", "#6fdc8c"},
+	{"c10", "#111111", "#f0f3f6"},
+	{"c11", "#a070dc", "#c9a7f5"},
 	// Segments of bars. Their lightness (CIELAB) is near 30, 47, 70 or 90. The shades of Lost cycle through these levels.
 	{"work0", "#6db3f2", "#6db3f2"},  // light blue
 	{"work1", "#9c6424", "#9c6424"},  // brown

@@ -40,7 +40,7 @@
   // Lines over time have no marks: their values are read off the picture, at the pointer.
   const atTime = (picture, x) => {
     const plot = picture.querySelector("[data-last]");
-    if (!plot || plot.querySelector(".point")) return null;
+    if (!plot || plot.querySelector("[data-hint] > .point")) return null; // The few markers of a time series have no hint.
     const d = Object.fromEntries(Object.entries(plot.dataset).map(([name, v]) => [name, Number(v)]));
     const place = x * picture.viewBox.baseVal.width;
     if (place < d.left || place > d.right) return null;

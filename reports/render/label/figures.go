@@ -71,3 +71,12 @@ func InSentence(title string) string {
 	}
 	return strings.ToLower(title[:1]) + title[1:]
 }
+
+// Fault words the name of a fault for a reader who does not know the syntax of a plan, as in "crash (zone tokyo)".
+func Fault(name string) string {
+	kind, target, hasTarget := strings.Cut(strings.ReplaceAll(name, "=", " "), ":")
+	if !hasTarget {
+		return kind
+	}
+	return kind + " (" + strings.ReplaceAll(target, ":", ", ") + ")"
+}

@@ -14,55 +14,48 @@ import (
 type Row struct {
 	Name    string
 	Variant string // such as "2pl victim=oldest retry=fixed"
+	Colour  string // "" leaves the choice to the figures
+}
+
+// Colours has the names of the colours that a row can have. The rows that choose none get them in this order, in which
+// neighbours differ in hue and in lightness.
+var Colours = []string{"blue", "orange", "red", "green", "black", "purple", "teal", "pink", "brown", "olive", "grey", "sky"}
+
+// ColourKeys are the spellings of the word with which a row chooses its colour.
+var ColourKeys = []string{"colour", "color"}
+
+// Parse splits an entry of the setting rows, such as "Ours = 2pl victim=oldest colour=red". It validates nothing.
+func Parse(text string) Row {
+	name, variant, _ := strings.Cut(text, " = ")
+	row, words := Row{Name: name, Variant: variant}, strings.Fields(variant)
+	for i, word := range words {
+		if key, value, _ := strings.Cut(word, "="); i > 0 && value != "" && slices.Contains(ColourKeys, key) {
+			row.Variant, row.Colour = strings.Join(slices.Delete(words, i, i+1), " "), strings.ToLower(value)
+			break
+		}
+	}
+	return row
 }
 
 // At returns the form that results have of the row with the given index.
 func (r Row) At(index int) *result.Row {
-	return &result.Row{Name: r.Name, Position: index + 1, Definition: r.Variant}
-}
-
-// Matches reports whether a run with the given settings has the row's protocol and values, as the row spells them.
-func (r Row) Matches(setting func(name string) string) bool {
-	words := strings.Fields(r.Variant)
-	return len(words) > 0 && words[0] == setting("protocol") && !slices.ContainsFunc(words[1:], func(w string) bool {
-		name, value, _ := strings.Cut(w, "=")
-		return setting(name) != value && setting(words[0]+"."+name) != value
-	})
-}
-
-// Name serves the callers that have rows, but not the spec that knows their runs. It returns copies of the results, each
-// in the matching row that has the most values. It returns results itself if any of them already has a row.
-func Name(rows []Row, results []*result.Result) []*result.Result {
-	if len(rows) == 0 || Any(results) {
-		return results
-	}
-	named := make([]*result.Result, len(results))
-	for i, r := range results {
-		named[i] = new(*r)
-		most := 0
-		for at, row := range rows {
-			if n := len(strings.Fields(row.Variant)); n > most && row.Matches(r.Setting) {
-				named[i].Row, most = row.At(at), n
-			}
-		}
-	}
-	return named
+	return &result.Row{Name: r.Name, Position: index + 1, Definition: r.Variant, Colour: r.Colour}
 }
 
 // Renumber returns added with row positions that suit a list that follows earlier, the results of other experiments. A row
 // that earlier has too takes its position there. If any other row has a position that is in use, they all move behind the
 // rows of earlier. Renumber copies the results that it changes.
 func Renumber(earlier, added []*result.Result) []*result.Result {
-	positions, inUse, last := map[Row]int{}, map[int]bool{}, 0
+	positions, inUse, last := map[[2]string]int{}, map[int]bool{}, 0
 	for _, r := range earlier {
 		if row := r.Row; row != nil {
-			positions[Row{row.Name, row.Definition}] = row.Position
+			positions[[2]string{row.Name, row.Definition}] = row.Position
 			inUse[row.Position] = true
 			last = max(last, row.Position)
 		}
 	}
 	collides := func(r *result.Result) bool {
-		return r.Row != nil && positions[Row{r.Row.Name, r.Row.Definition}] == 0 && inUse[r.Row.Position]
+		return r.Row != nil && positions[[2]string{r.Row.Name, r.Row.Definition}] == 0 && inUse[r.Row.Position]
 	}
 	offset := 0
 	if slices.ContainsFunc(added, collides) {
@@ -72,7 +65,7 @@ func Renumber(earlier, added []*result.Result) []*result.Result {
 	for i, r := range added {
 		if r.Row != nil {
 			row := *r.Row
-			row.Position = cmp.Or(positions[Row{row.Name, row.Definition}], row.Position+offset)
+			row.Position = cmp.Or(positions[[2]string{row.Name, row.Definition}], row.Position+offset)
 			added[i] = new(*r)
 			added[i].Row = &row
 		}
@@ -85,7 +78,7 @@ func Any(results []*result.Result) bool {
 	return slices.ContainsFunc(results, func(r *result.Result) bool { return r.Row != nil })
 }
 
-// Table is a table of overview.Ranking.WriteTables. Each row starts with its name and its protocol.
+// Table is a table of summary.Tables. Each row starts with its name and its protocol.
 type Table struct {
 	Title  string
 	Heads  []string

@@ -47,10 +47,10 @@ func (by Ranking) Default() bool { return by.by.Default() }
 // Metric returns the metric of the ranking.
 func (by Ranking) Metric() metric.Metric { return by.by.Metric() }
 
-// WriteAnswer writes the one-screen summary of the results, with the protocols ranked by the metric of this
+// WriteAnswer writes the summary of the results, with the protocols ranked by the metric of this
 // ranking.
 func (by Ranking) WriteAnswer(w io.Writer, results []*result.Result, width int) error {
-	return summary.Write(w, by.by, results, width)
+	return summary.WriteIn(w, by.by, by.layout, results, width)
 }
 
 // WriteTable writes all tables of a comparison, with the protocols ranked by the metric of this ranking.
@@ -58,17 +58,9 @@ func (by Ranking) WriteTable(w io.Writer, results []*result.Result, width int) e
 	return details.Write(w, by.by, results, width)
 }
 
-// WriteTables is like WriteAnswer, but is not limited to one screen. A table has a column for each value on the
-// x-axis of the charts, and each combination of the other settings has its own table. The protocol variants that are
-// listed in named are the first rows, in that order.
-func (by Ranking) WriteTables(w io.Writer, results []*result.Result, width int, named []namedrows.Row) error {
-	return summary.WriteTables(w, by.by, by.layout, namedrows.Name(named, results), width)
-}
-
-// NamedTables returns the tables of WriteTables and their common heading. It returns no tables if no row is named,
-// or if the runs have faults.
-func (by Ranking) NamedTables(results []*result.Result, named []namedrows.Row) (heading string, tables []namedrows.Table) {
-	if results = namedrows.Name(named, results); !namedrows.Any(results) {
+// NamedTables returns the tables of summary.Tables and their common heading. It returns no tables if no row is named.
+func (by Ranking) NamedTables(results []*result.Result) (heading string, tables []namedrows.Table) {
+	if !namedrows.Any(results) {
 		return "", nil
 	}
 	return summary.Tables(by.view(results))

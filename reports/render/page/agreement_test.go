@@ -79,7 +79,7 @@ func TestChartsDrawTheNumbersOfTheTable(t *testing.T) {
 	} {
 		var b strings.Builder
 		runs, by := crossed(c.axes...), overview.Ranking{}.WithLayout(dimension.Layout{X: c.x})
-		if err := WriteWith(&b, runs, nil, About{}, by, nil, sequence.Examples{}); err != nil {
+		if err := WriteWith(&b, runs, nil, About{}, by, sequence.Examples{}); err != nil {
 			t.Fatal(err)
 		}
 		first, _, _ := strings.Cut(b.String(), "<nav")

@@ -14,7 +14,6 @@ import (
 	"interleave/reports"
 	"interleave/reports/render/charts"
 	"interleave/reports/render/frame"
-	"interleave/reports/render/namedrows"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/sequence"
 	"interleave/reports/render/summary"
@@ -33,13 +32,11 @@ func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, ab
 // WriteRanked is like Write, but ranks the protocols by the given metric. The first chart of the page shows that
 // metric.
 func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking) error {
-	return WriteWith(w, results, clients, about, by, nil, sequence.Examples{})
+	return WriteWith(w, results, clients, about, by, sequence.Examples{})
 }
 
-// WriteWith is like WriteRanked, with two additions. If rows gives an experiment's names for its protocol
-// variants, the tables of those variants are the first section. The sequence charts in examples get their own section.
-func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
-	results = namedrows.Name(rows, results)
+// WriteWith is like WriteRanked, with a section for the sequence charts in examples.
+func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking, examples sequence.Examples) error {
 	overview := by.ChartOverview(results)
 	r := newReport(charts.New(overview), results)
 	p := frame.Page{

@@ -95,7 +95,7 @@ func (r *report) withLegend(file string, g charts.Group) template.HTML {
 }
 
 func (r *report) namedTables() frame.Section {
-	heading, tables := r.Overview.Ranking.NamedTables(runset.WithoutPredictions(r.results), nil)
+	heading, tables := r.Overview.Ranking.NamedTables(runset.WithoutPredictions(r.results))
 	var body template.HTML
 	for _, named := range tables {
 		t := answer.TableOf(&layout.Table{Heads: named.Heads, Rows: named.Rows, Names: 2})

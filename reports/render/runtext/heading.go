@@ -20,6 +20,12 @@ func (w *Writer) Heading() string { return w.Wrap(prose.DotList(w.sharedSettings
 // Facts returns what is needed to cite the runs: whether they were simulated or measured, the version, and the settings
 // that they share.
 func (w *Writer) Facts() []string {
+	origin, version := w.origin()
+	return append([]string{origin, version}, w.sharedSettings(w.impliedMix())...)
+}
+
+// origin says whether the runs were simulated or measured, and by which versions.
+func (w *Writer) origin() (_, version string) {
 	var origins, versions []string
 	for _, r := range w.Results {
 		origin := "simulated"
@@ -35,7 +41,7 @@ func (w *Writer) Facts() []string {
 	if measured := runset.WithoutPredictions(w.Results); w.Fitted() != nil {
 		origin += " on " + strings.Join(Systems(measured), " or ") + ", with " + addedDelays(measured)
 	}
-	return append([]string{origin, strings.TrimSpace("Interleave " + prose.JoinAnd(versions))}, w.sharedSettings(w.impliedMix())...)
+	return origin, strings.TrimSpace("Interleave " + prose.JoinAnd(versions))
 }
 
 // coreMixes has the operations of YCSB's core workloads, and those of a custom mix without fractions.

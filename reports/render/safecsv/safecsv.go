@@ -22,15 +22,20 @@ func NewWriter(w io.Writer) Writer { return Writer{csv.NewWriter(w)} }
 func (w Writer) Write(row []string) {
 	cells := make([]string, len(row))
 	for i, cell := range row {
-		if strings.ContainsFunc(cell, unicode.IsControl) {
-			cell = control.ReplaceAllStringFunc(cell, func(c string) string { return strings.Trim(strconv.QuoteToASCII(c), `"`) })
-		}
-		if isFormula(cell) {
-			cell = "'" + cell
-		}
-		cells[i] = cell
+		cells[i] = Cell(cell)
 	}
 	_ = w.csv.Write(cells) // bufio.Writer errors are sticky, so Flush reports them
+}
+
+// Cell returns a text as a Writer writes it.
+func Cell(text string) string {
+	if strings.ContainsFunc(text, unicode.IsControl) {
+		text = control.ReplaceAllStringFunc(text, func(c string) string { return strings.Trim(strconv.QuoteToASCII(c), `"`) })
+	}
+	if isFormula(text) {
+		return "'" + text
+	}
+	return text
 }
 
 // Flush writes buffered rows and returns the first error of any write.

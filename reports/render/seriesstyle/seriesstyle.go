@@ -73,9 +73,9 @@ func Of(protocol string) int { return Assign(map[string]string{protocol: protoco
 // Assign maps series names to styles, given the protocol of each series.
 //
 // Up to draw.Shapes series differ in both marker and line style. Any more repeat these in new combinations. A series
-// has its protocol's usual colour and marker, unless a series of higher precedence needs the same. If several protocols
-// each run in a few variants, the variants of a protocol share its colour. Otherwise up to draw.Colours series differ in
-// colour.
+// has its protocol's usual colour and marker, unless a series of higher precedence needs the same. Up to draw.Colours
+// series differ in colour. If there are more, because several protocols each run in a few variants, the variants of a
+// protocol share its colour.
 func Assign(protocolOf map[string]string) map[string]int {
 	names := slices.Sorted(maps.Keys(protocolOf))
 	slices.SortStableFunc(names, func(a, b string) int {
@@ -89,7 +89,11 @@ func Assign(protocolOf map[string]string) map[string]int {
 		p, _ := preferenceOf(protocolOf[name])
 		preferences, markers = append(preferences, p), append(markers, p.marker)
 	}
-	colours := coloursOf(preferences)
+	return stylesOf(names, coloursOf(preferences), markers)
+}
+
+// stylesOf completes the styles of the named series, given their colours and the markers that they prefer.
+func stylesOf(names []string, colours, markers []int) map[string]int {
 	markers = distribute(markers, draw.Shapes, colours)
 	lines := distribute(markers, draw.Shapes, colours, markers)
 	styles := map[string]int{}
@@ -109,8 +113,8 @@ func AssignByName(names []string) map[string]int {
 	return Assign(protocolOf)
 }
 
-// MaxVariants is the number of lines of one colour that a reader can follow.
-const MaxVariants = 4
+// maxVariants is the number of lines of one colour that a reader can follow.
+const maxVariants = 4
 
 // coloursOf returns the colour of each series.
 func coloursOf(series []preference) []int {
@@ -121,7 +125,7 @@ func coloursOf(series []preference) []int {
 			protocols = append(protocols, p)
 		}
 	}
-	if len(protocols) == 1 || slices.ContainsFunc(protocols, func(p preference) bool { return variants[p] > MaxVariants }) {
+	if len(series) <= draw.Colours || slices.ContainsFunc(protocols, func(p preference) bool { return variants[p] > maxVariants }) {
 		return distinctColours(series)
 	}
 	byProtocol := distinctColours(protocols)

@@ -69,15 +69,15 @@ func TestVariantsDiffer(t *testing.T) {
 				wantDistinct(t, names, marker)
 				wantDistinct(t, names, Line)
 			}
-			if protocols == "2pl" {
+			if len(names) <= draw.Colours {
 				wantDistinct(t, names, Colour)
 			}
 		}
 	}
 }
 
-func TestVariantsShareTheirProtocolsColour(t *testing.T) {
-	for name, style := range AssignByName([]string{"2pl parallel", "2pl two-phase", "occ parallel", "occ two-phase"}) {
+func TestManyVariantsShareTheirProtocolsColour(t *testing.T) {
+	for name, style := range AssignByName([]string{"2pl a", "2pl b", "2pl c", "occ a", "occ b", "occ c", "to a", "to b", "to c"}) {
 		protocol, _, _ := strings.Cut(name, " ")
 		if got, want := Colour(style), Colour(Of(protocol)); got != want {
 			t.Errorf("%s has colour %s, want %s", name, got, want)

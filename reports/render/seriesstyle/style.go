@@ -7,19 +7,21 @@ import (
 )
 
 // pack combines the numbers of a colour, a marker and a line style into a style.
-func pack(colour, marker, line int) int { return colour + draw.Colours*(marker+draw.Shapes*line) }
+func pack(colour, marker, line int) int {
+	return colour + len(draw.ColourNames)*(marker+draw.Shapes*line)
+}
 
 // Colour returns the class that gives a group the style's colour.
-func Colour(style int) string { return draw.Protocol(style % draw.Colours) }
+func Colour(style int) string { return draw.Series(style % len(draw.ColourNames)) }
 
 // Line returns the class that gives a line the style's dashes.
-func Line(style int) string { return draw.LineStyle(style / draw.Colours / draw.Shapes) }
+func Line(style int) string { return draw.LineStyle(style / len(draw.ColourNames) / draw.Shapes) }
 
 // Layer orders lines for drawing. Those with more ink come first, so that each shows through the gaps of any line that
 // coincides with it.
 func Layer(style int) int {
 	byInk := [draw.Shapes]int{0, 4, 1, 6, 3, 8, 9, 7, 2, 5}
-	return slices.Index(byInk[:], style/draw.Colours/draw.Shapes)
+	return slices.Index(byInk[:], style/len(draw.ColourNames)/draw.Shapes)
 }
 
 // Solid returns a style with the same colour and marker, and a solid line.
@@ -28,17 +30,12 @@ func Solid(style int) int { return style % pack(0, 0, 1) }
 // Dashed is like Solid, with a dashed line.
 func Dashed(style int) int { return Solid(style) + pack(0, 0, 1) }
 
-// WithColourOf returns a style with the same marker and dashes, in the usual colour of a protocol.
-func WithColourOf(style int, protocol string) int {
-	return style - style%draw.Colours + Of(protocol)%draw.Colours
-}
-
 // Marker returns the style's marker, centred on a point.
 func Marker(style int, x, y float64) draw.Path { return ScaledMarker(style, x, y, 1) }
 
 // ScaledMarker is like Marker, with the marker's size multiplied by scale.
 func ScaledMarker(style int, x, y, scale float64) draw.Path {
-	return draw.Marker(style/draw.Colours%draw.Shapes, x, y, scale)
+	return draw.Marker(style/len(draw.ColourNames)%draw.Shapes, x, y, scale)
 }
 
 // The size of a Sample. Its line is long enough to show every pattern of dashes on each side of the marker.

@@ -76,9 +76,10 @@ func (t pageTable) besideMap() []answer.Table {
 	return []answer.Table{t.table()}
 }
 
-// Facts returns those of Answer alone, for a caption.
-func Facts(results []*result.Result) []string {
-	return newScreen(rank.Compare(rank.By{}, runset.WithoutPredictions(results)), prose.Printer{}).facts()
+// Facts returns a sentence on the main settings for a caption, and all facts of Answer.
+func Facts(results []*result.Result) (setup string, all []string) {
+	s := newScreen(rank.Compare(rank.By{}, runset.WithoutPredictions(results)), prose.Printer{})
+	return strings.TrimSuffix(s.runs.Setup()+"; "+s.seeds(), "; "), s.facts()
 }
 
 func (s *screen) facts() []string {

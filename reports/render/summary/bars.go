@@ -31,7 +31,7 @@ func (w *bodyWriter) bars() string {
 		if len(w.Configurations) > 1 {
 			b.WriteString(ranktext.Title(&conf) + "\n")
 		}
-		strong, weak, standing := conf.ByRank(true), conf.ByRank(false), conf.Standing()
+		strong, weak, standing := rank.InRowOrder(conf.ByRank(true)), rank.InRowOrder(conf.ByRank(false)), conf.Standing()
 		rows.scaleTo(conf.Variants)
 		for j := range strong {
 			b.WriteString(rows.line(strong[j].Name, &strong[j], standing))
@@ -134,8 +134,9 @@ type columns struct {
 	context                                 []contextColumn
 	remark                                  remarkColumn
 	style                                   layout.Styler
-	compact                                 bool // there is no bar, and the least padding
-	vsFirst                                 bool // see bodyWriter
+	compact                                 bool          // there is no bar, and the least padding
+	vsFirst                                 bool          // see bodyWriter
+	base                                    *rank.Variant // the variant of bodyWriter.base, if any
 }
 
 const (
@@ -147,7 +148,12 @@ const (
 // the overhead.
 func (w *bodyWriter) columns() *columns {
 	cols := &columns{half: len(ciHead), vsFirst: w.vsFirst, style: w.Style, by: w.By, context: contextColumns(w.By, listsPeaks(w.Comparison)), remark: overheadColumn}
-	cols.ratio = len(cols.ratioHead())
+	for _, v := range w.Rows() {
+		if v.ID == w.base {
+			cols.base = &v
+		}
+	}
+	cols.ratio = layout.Width(cols.ratioHead())
 	if showsMissed(w.Comparison) {
 		cols.context[len(cols.context)-1] = missedColumn
 	}
@@ -217,6 +223,9 @@ func headLine(line int) func(contextColumn) string {
 }
 
 func (w *columns) ratioHead() string {
+	if w.base != nil {
+		return "vs " + w.base.PlainName
+	}
 	if w.vsFirst {
 		return "vs first"
 	}
@@ -262,6 +271,9 @@ func halfCell(v *rank.Variant) string {
 
 // relativeCell formats a variant's value relative to the best one, or says why it has no such ratio.
 func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
+	if w.base != nil {
+		return fullCell(s.Configuration, v.Name, w.base.ID)
+	}
 	top, mark, best := &s.Contenders()[0], ranktext.Disqualification(s, v), s.Best()
 	// A value that is too low is no baseline for one that is not.
 	alike := top.Ranked() && s.Outcome != rank.Unlike && s.Outcome != rank.Withheld && !v.Unlike(top) && (top.FlatteredBy() == 0 || v.FlatteredBy() != 0)

@@ -1,58 +1,62 @@
 package summary
 
 import (
-	"cmp"
-	"io"
+	"math"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/analysis/runset"
 	"interleave/reports/render/namedrows"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
-	"interleave/reports/result"
 )
 
-// WriteTables is like Write, but is not limited to one screen. The x-axis of the layout gives the columns, and each
-// combination of the other dimensions has its own table. Named rows keep their order, except that those weaker than
-// serializable come last.
-func WriteTables(w io.Writer, by rank.By, l dimension.Layout, results []*result.Result, width int) error {
-	printable := result.Printable(results)
-	s := newScreen(rank.Compare(by, printable), prose.For(w, width))
-	view, _ := rank.NewView(by, printable, l) // The command has reported any error.
-	heading, tables := Tables(view)
-	if measured, _ := runset.Paired(results); tables == nil || measured != nil {
-		return Write(w, by, results, width)
-	}
-	s.find()
-	texts := []string{s.heading(), s.failures(), ranktext.OptimaText(s.Choice(), s.Width), s.Wrap(heading)}
-	// The definitions of the rows move below the tables if they would make one too wide.
-	named := namedrows.Any(results)
-	separate := slices.ContainsFunc(tables, func(t namedrows.Table) bool {
-		return !named || !(&layout.Table{Heads: t.Heads, Rows: t.Rows, Names: 2}).OneLine(s.Width)
+// fullTables returns all values of a view. A few configurations get bars, with the other main metrics. Otherwise the
+// x-axis gives the columns, and each combination of the other dimensions has its own table. Named rows keep their order,
+// except that those weaker than serializable come last.
+func (s *screen) fullTables(view *rank.View) string {
+	const maxBars = 3 // configurations
+	named, n := namedrows.Any(view.Results), len(view.Configurations)
+	w := &bodyWriter{Comparison: view.Comparison, Printer: s.Printer, base: view.Base}
+	heading, tables := tablesOf(view, func(conf *rank.Configuration, name string) string {
+		if view.Base != "" {
+			return fullCell(conf, name, view.Base)
+		}
+		return w.cell(conf.Standing(), conf.Variant(name))
 	})
+	switch {
+	case isLoadSweep(view.Comparison) && view.Base == "" && view.Layout.X == "":
+		return w.latencyByLoad(math.MaxInt) + w.definitions()
+	case n == 1, n <= maxBars && named && view.Layout.X == "":
+		return w.bars() + w.definitions()
+	}
+	var texts []string
+	rows := view.Rows()
 	for _, t := range tables {
-		g := &layout.Table{Heads: t.Heads, Rows: t.Rows, Names: 2}
-		if separate {
-			g = withOneName(t, named)
+		g := &layout.Table{Heads: t.Heads[1:], Names: 1}
+		for i, row := range t.Rows {
+			g.Add(append([]string{rows[i].Name}, row[2:]...)...)
 		}
 		g.Rows = weakerLast(g.Rows, t.Weaker, s.Style)
 		texts = append(texts, strings.TrimLeft(s.Wrap(t.Title), "\n")+g.Text(s.Width))
 	}
-	if separate {
-		definitions := ""
-		for _, row := range tables[0].Rows {
-			if row[0] != "" {
-				definitions += s.Wrap(row[0] + " = " + row[1])
-			}
+	return s.Wrap(heading) + prose.Sections(texts...) + w.definitions()
+}
+
+// definitions says what the names of the rows stand for, unless they say so themselves.
+func (w *bodyWriter) definitions() string {
+	var all []string
+	for _, v := range w.Rows() {
+		if v.Definition != "" && !strings.EqualFold(v.PlainName, v.Definition) && !strings.HasSuffix(v.PlainName, "("+v.Definition+")") {
+			all = append(all, prose.Unbroken(v.PlainName+" = ")+v.Definition)
 		}
-		texts = append(texts, definitions)
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(view.Comparison, s.Width), s.closingRemarks())...))
-	return err
+	if all == nil {
+		return ""
+	}
+	return "\n" + w.Wrap(strings.Join(all, "; "))
 }
 
 // weakerLast moves the rows that are weaker than serializable below their heading.
@@ -67,22 +71,17 @@ func weakerLast(rows [][]string, weaker []bool, style layout.Styler) [][]string 
 	return slices.Concat(groups[false], [][]string{{style.Faint(ranktext.WeakerHeading)}}, groups[true])
 }
 
-// withOneName returns a table in which each row has only its name or, if it has none, its protocol.
-func withOneName(t namedrows.Table, named bool) *layout.Table {
-	g := &layout.Table{Heads: slices.Clone(t.Heads[1:]), Names: 1}
-	if named {
-		g.Heads[0] = t.Heads[0]
+// Tables returns a table for each combination of the dimensions that are not on the x-axis, and their common heading. It
+// returns no tables if a fault was injected in any run.
+func Tables(v *rank.View) (heading string, tables []namedrows.Table) {
+	if v.Faulted() {
+		return "", nil
 	}
-	for _, row := range t.Rows {
-		g.Add(append([]string{cmp.Or(row[0], row[1])}, row[2:]...)...)
-	}
-	return g
+	return tablesOf(v, func(conf *rank.Configuration, name string) string { return fullCell(conf, name, v.Base) })
 }
 
-// Tables returns the tables of WriteTables and their common heading. It returns no tables if a fault
-// was injected in any run.
-func Tables(v *rank.View) (heading string, tables []namedrows.Table) {
-	if v.Faulted() || len(v.Configurations) == 0 {
+func tablesOf(v *rank.View, cell func(conf *rank.Configuration, name string) string) (heading string, tables []namedrows.Table) {
+	if len(v.Configurations) == 0 {
 		return "", nil
 	}
 	heading = ranktext.MetricHeading(v.By)
@@ -107,7 +106,7 @@ func Tables(v *rank.View) (heading string, tables []namedrows.Table) {
 		for i := range rows {
 			cells := rowName(v.Comparison, &rows[i])
 			for _, member := range p.Members {
-				cells = append(cells, fullCell(&v.Configurations[member], rows[i].Name, v.Base))
+				cells = append(cells, cell(&v.Configurations[member], rows[i].Name))
 			}
 			t.Rows = append(t.Rows, cells)
 			t.Weaker = append(t.Weaker, !rows[i].Serializable())

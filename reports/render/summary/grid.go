@@ -116,7 +116,9 @@ func Maps(v *rank.View) (all []Grid) {
 	return all
 }
 
-func hasMap(c *rank.Comparison) bool { return len(c.Swept) > 1 && !c.JudgedByFaults() && hasRivals(c) }
+func hasMap(c *rank.Comparison) bool {
+	return len(c.Swept) > 1 && !c.JudgedByFaults() && hasRivals(c) && !isLoadSweep(c)
+}
 
 // table returns the cells of the map as text, with the lowest row last as in the picture, or else the values if there are
 // no rivals.

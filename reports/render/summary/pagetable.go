@@ -90,6 +90,9 @@ func (t *pageTable) edge() []string {
 }
 
 func (t *pageTable) table() (out answer.Table) {
+	if isLoadSweep(t.Comparison) && t.choice == nil {
+		return loadTable(t.Comparison, pageRows, pageColumns, t.row)
+	}
 	if t.hasAllMetrics() {
 		out = t.byRow(pageRows)
 	} else {

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/render/namedrows"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/suggest"
@@ -21,6 +23,11 @@ const minBodyLines = 12
 // there are many protocols, runs were measured, peaks or values of a setting are compared, runs fail, protocols have settings of their own, many
 // notes must be shown, or a whole command is suggested in place of a flag.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
+	return WriteIn(w, by, dimension.Layout{}, results, width)
+}
+
+// WriteIn is like Write. It omits no value if the rows are named, or the layout has an x-axis or a base.
+func WriteIn(w io.Writer, by rank.By, l dimension.Layout, results []*result.Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
@@ -37,6 +44,11 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	s := all.of(all.Applicable(), all.Printer)
 	form, conclusion := &bodyWriter{Comparison: s.Comparison, Printer: s.Printer, crossovers: s.Crossovers()}, s.Conclusion()
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
+	if namedrows.Any(results) || l.X != "" || l.RelativeTo != "" {
+		view, _ := rank.NewView(by, result.Printable(results), l) // The command has reported any error.
+		_, err := io.WriteString(w, prose.Sections(heading, failures, s.fullTables(view), ranktext.OptimaText(s.Choice(), s.Width), s.ownSettings(), s.remarks()))
+		return err
+	}
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := s.of(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := plain.remarks()
@@ -56,6 +68,9 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		if !body.isBars {
 			body = form.condensed(max(minBodyLines, room-strings.Count(headline, "\n")-1))
 		}
+	}
+	if isLoadSweep(s.Comparison) && choice == nil {
+		body = summaryBody{text: form.latencyByLoad(max(minBodyLines, room))}
 	}
 	if tabulated && (best == "" || body.isGrid && choice.Swept != nil && choice.Summarizes()) {
 		best = s.atBestValues()
@@ -100,6 +115,7 @@ type bodyWriter struct {
 	prose.Printer
 	crossovers []rank.Crossover // a table that must omit columns keeps those next to a crossover
 	vsFirst    bool             // the variants are conditions, so bars compare them with the first instead of ranking them
+	base       string           // the ID of the variant with which bars compare the others, or "" for the best
 }
 
 // body chooses the most detailed form that fits in room lines.
