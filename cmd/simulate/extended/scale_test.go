@@ -102,7 +102,7 @@ func TestOneWaiverAdmitsDelaysAndPolling(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := withStarter(t, edits...)
 			p.run(1, words("test mine.py --only wakeups"), "waive the property wakeups")
-			p.run(0, words("test mine.py --schedules 400 --waive wakeups"), "ok       costs")
+			p.run(0, words("test mine.py --schedules 400 --waive wakeups"), "ok costs")
 		})
 	}
 }
