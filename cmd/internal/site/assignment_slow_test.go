@@ -188,6 +188,7 @@ func TestNoDraftIsLost(t *testing.T) {
 
 		// Two tabs, and a third that has only looked.
 		address := listen(t, Handler(files)) + "#view=protocol&assignment=deadlocks"
+		p = p.NewTab() // In Firefox, the first window keeps the keyboard in its address bar.
 		other, idle := p.NewTab(), p.NewTab()
 		for _, tab := range []*browser.Page{p, other, idle} {
 			open(tab, address, starter)
