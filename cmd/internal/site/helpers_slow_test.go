@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
+	"strings"
 	"sync"
 	"testing"
 
@@ -23,6 +24,14 @@ func built(t *testing.T) map[string][]byte {
 		t.Fatal(err)
 	}
 	return files
+}
+
+func needsPyodide(t *testing.T) {
+	if missing := Missing(built(t)); strings.Contains(missing, "not on the PATH") {
+		t.Skip(missing)
+	} else if missing != "" {
+		t.Fatal(missing)
+	}
 }
 
 // A workerKind is where the page's calls are executed. Native workers are several times faster, so the tests of a

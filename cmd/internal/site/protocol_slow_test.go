@@ -37,14 +37,6 @@ func selectInCode(p *browser.Page, text string) {
 		quote(text), len(text)), nil)
 }
 
-func needsPyodide(t *testing.T) {
-	if missing := Missing(built(t)); strings.Contains(missing, "not on the PATH") {
-		t.Skip(missing)
-	} else if missing != "" {
-		t.Fatal(missing)
-	}
-}
-
 func TestEditor(t *testing.T) {
 	t.Parallel()
 	needsPyodide(t)

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/testutil/browser"
+	"interleave/txnproto/external"
 )
 
 //go:embed testdata/walk.js
@@ -22,6 +23,7 @@ var walkScript string
 // A walk takes random actions in one view. After each, the address must give the same screen in a new window.
 type walk struct {
 	name    string
+	workers workerKind
 	address string   // relative to the site
 	texts   []string // to type, of which some are invalid
 	avoided string   // selects the controls that start long simulations
@@ -31,16 +33,20 @@ const walkRuns = "distribution=zipfian&replication=none&requests=30&warmup=0s&cl
 
 var settingTexts = []string{"2", "3", "2, 4", "0.5", "5ms", "auto", "a & b"}
 
+// In brokenStarter, a write ignores read locks.
+var brokenStarter = strings.Replace(external.PythonStarter(), "(exclusive or other_exclusive)", "other_exclusive", 1)
+
 var walks = []walk{
-	{"Watch", "#protocol=2pl,occ&theta=0.9&" + walkRuns, settingTexts, "#start-tour, .actions a"},
-	{"Exercise", "#protocol=2pl&theta=0.9&" + walkRuns + "&task=Try.&goal=throughput>=900&free=protocol,backoff,mpl", settingTexts, ""},
-	{"Tour", "#tour=1", nil, ".actions"},
-	{"Experiment", "#command=run&protocol=2pl,occ&theta=0,0.9&" + walkRuns, settingTexts, ".presets, .others"},
-	{"Map", "#command=run&protocol=2pl,to&theta=0,0.5,0.9&ops=2,4&" + walkRuns, nil, ".panel"},
-	{"Cluster", "#view=cluster", nil, ""},
-	{"Schedule", "#view=schedule", []string{"r1(x) w2(x) w1(x) c1 c2", "w1(a) r2(a) a1 # & 100%", "r1(", "", "5ms"}, ""},
-	{"Labs", "#view=labs&lab=two-transfers", nil, ".list a:not([href*=transfers], [href*=deadlock]), footer a"},
-	{"Manual", "manual/index.html", []string{"raft", "lost update", "a & b", ""}, "article a"},
+	{"Watch", native, "#protocol=2pl,occ&theta=0.9&" + walkRuns, settingTexts, "#start-tour, .actions a"},
+	{"Exercise", native, "#protocol=2pl&theta=0.9&" + walkRuns + "&task=Try.&goal=throughput>=900&free=protocol,backoff,mpl", settingTexts, ""},
+	{"Tour", native, "#tour=1", nil, ".actions"},
+	{"Experiment", native, "#command=run&protocol=2pl,occ&theta=0,0.9&" + walkRuns, settingTexts, ".presets, .others"},
+	{"Map", native, "#command=run&protocol=2pl,to&theta=0,0.5,0.9&ops=2,4&" + walkRuns, nil, ".panel"},
+	{"Cluster", native, "#view=cluster", nil, ""},
+	{"Schedule", native, "#view=schedule", []string{"r1(x) w2(x) w1(x) c1 c2", "w1(a) r2(a) a1 # & 100%", "r1(", "", "5ms"}, ""},
+	{"Labs", native, "#view=labs&lab=two-transfers", nil, ".list a:not([href*=transfers], [href*=deadlock]), footer a"},
+	{"Protocol", wasm, "#view=protocol", []string{brokenStarter, brokenStarter + "# & 100%\n", "r1(x) w2(x) c1 c2"}, "#whole-test, #compare, #drafts"},
+	{"Manual", native, "manual/index.html", []string{"raft", "lost update", "a & b", ""}, "article a"},
 }
 
 // notState selects the parts of a screen that its address need not restore.
@@ -52,11 +58,14 @@ var notState = strings.Join([]string{
 	".schedule .result.stale",              // It is that of an earlier text.
 }, ", ")
 
-const isIdle = `document.querySelector('.manual, #view > div main') && !document.querySelector('.running')`
+const isIdle = `document.querySelector('.manual, #view > div main') && !document.querySelector('.running, .protocol [data-state=idle]')`
 
 func (w walk) run(t *testing.T, seed uint64, actions int) {
+	if w.workers == wasm {
+		needsPyodide(t)
+	}
 	p := browser.Start(t, browser.Chromium, browser.Look{Still: true})
-	p.Open(listen(t, native.handler(t)) + w.address)
+	p.Open(listen(t, w.workers.handler(t)) + w.address)
 	p.WaitAcrossReloads(isIdle)
 	tab := p.Text(".top [aria-current]")
 	random := rand.New(rand.NewPCG(seed, 0))

@@ -23,8 +23,8 @@
 		const pick = list => list[Math.floor(dice.pop() * list.length)]
 		const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.querySelector('#view, .manual')
 		const controls = [...scope.querySelectorAll('a, button, input, select, textarea, summary, [role=slider], [role=application]')]
-			.filter(e => e.checkVisibility() && !e.closest(`[inert], :disabled, [type=file], [data-file], ${avoided}`))
-			.filter(e => !/^(Share|Copy|Skip|Save)/.test(e.textContent) && (!e.matches('a') || e.origin === location.origin))
+			.filter(e => e.checkVisibility() && !e.closest(`[inert], :disabled, [type=file], [data-file], [aria-label=Contents], ${avoided}`))
+			.filter(e => !/^(Share|Copy|Skip|Save|Download)/.test(e.textContent) && (!e.matches('a') || e.origin === location.origin))
 		const chance = dice.pop()
 		if (scope.matches('dialog') && chance < 0.25) {
 			scope.close()
@@ -32,9 +32,12 @@
 		}
 		if (navigation.canGoBack && chance > 0.88) return {did: 'go back', back: true}
 
-		// Similar controls count as one, so that a long list does not take all turns.
-		const kindOf = e => [e.localName, e.type, e.matches('select, [type=text]') || e.id, e.parentElement.closest('[class]').className].join()
-		const e = pick(pick([...Map.groupBy(controls, kindOf).values()]))
+		// Similar controls count as one, so that a long list does not take all turns. The least used ones come first.
+		const kindOf = e => [e.localName, e.type, e.matches('select') || e.id, e.parentElement.closest('[class]').className].join()
+		const uses = window.walkUses ??= {}, kinds = [...Map.groupBy(controls, kindOf)]
+		const fewest = Math.min(...kinds.map(([kind]) => uses[kind] ?? 0))
+		const [kind, members] = pick(kinds.filter(([other]) => (uses[other] ?? 0) === fewest)), e = pick(members)
+		uses[kind] = fewest + 1
 		const name = `${e.localName} "${(e.ariaLabel || e.id || e.name || e.textContent).slice(0, 60)}"`
 		const set = value => {
 			e.value = value

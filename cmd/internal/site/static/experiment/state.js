@@ -29,12 +29,18 @@ const ownFields = ['shown', 'page', 'cursor', 'listed', 'varied', 'variables']
 export const isEdited = ({form, ran}) => form.without('digest', 'version').changesTo(ran.without('digest', 'version')) !== ''
 
 /**
- * @param {ExperimentState} state
+ * In a sweep, the field metric selects a map. In a search, it is a flag of the command.
+ * @param {Link} link
  */
+const isSweep = link => link.get('command') === 'run'
+
+/** @param {Link} link */
+const withoutMap = link => isSweep(link) ? link.without('metric') : link
+
+/** @param {ExperimentState} state */
 export function linkOf({form, layout, ran, selection}) {
-	const link = isEdited({form, ran}) ? form.with('shown', form.changesTo(ran.without('digest'))) : ran
-	// In a search, metric is a flag of the command, and there is no map.
-	return (link.get('command') === 'run' ? link.with('metric', selection.metric ?? '') : link)
+	const shown = isSweep(ran) ? ran.with('metric', selection.metric ?? '') : ran
+	return (isEdited({form, ran}) ? form.with('shown', form.changesTo(shown.without('digest'))) : shown)
 		.withIndex('page', selection.page).withIndex('cursor', selection.point)
 		.with('listed', layout.listed?.join() ?? '').with('varied', layout.varied?.join() ?? '').with('variables', layout.listsAll ? 'all' : '')
 }
@@ -45,13 +51,12 @@ export function linkOf({form, layout, ran, selection}) {
  * @returns {ExperimentState}
  */
 export function stateOf(link) {
-	const command = link.get('command') || 'run', isSweep = command === 'run'
-	const form = link.without('view', 'chart', ...ownFields, ...isSweep ? ['metric'] : []).with('command', command)
+	const form = link.without('view', 'chart', ...ownFields).with('command', link.get('command') || 'run'), shown = form.changedBy(link.get('shown'))
 	const list = (/** @type {string} */ name) => link.get(name) ? link.get(name).split(',') : undefined
 	return {
-		form,
+		form: withoutMap(form),
 		layout: {listed: list('listed'), varied: list('varied'), listsAll: link.get('variables') === 'all'},
-		ran: form.changedBy(link.get('shown')),
-		selection: {metric: isSweep ? link.get('metric') : '', page: link.getIndex('page'), point: link.getIndex('cursor')},
+		ran: withoutMap(shown),
+		selection: {metric: isSweep(shown) ? shown.get('metric') : '', page: link.getIndex('page'), point: link.getIndex('cursor')},
 	}
 }

@@ -48,7 +48,7 @@ class ExperimentView {
 	/** @type {Step | undefined} what is shown */
 	#step
 	#stepIsCurrent = false // it belongs to the experiment that was last started
-	#wasEdited = false // when the view was last drawn
+	#drawnForm = '' // its link when the view was last drawn
 
 	/**
 	 * @param {HTMLElement} root
@@ -90,9 +90,9 @@ class ExperimentView {
 
 	get #edited() { return isEdited({form: this.#form.link, ran: this.#ran}) }
 
-	/** The first change of the form adds an entry to the history, so that Back returns to the results. */
+	/** A change can displace other values of the form, so Back undoes it. */
 	#edit() {
-		if (this.#edited && !this.#wasEdited) this.#router.checkpoint()
+		if (String(this.#form.link) !== this.#drawnForm) this.#router.checkpoint()
 		this.#draw()
 	}
 
@@ -155,7 +155,7 @@ class ExperimentView {
 	#draw() {
 		const {state} = this.#experiment, edited = this.#edited
 		const step = this.#stepIsCurrent || state === 'running' ? this.#step : undefined
-		this.#wasEdited = edited
+		this.#drawnForm = String(this.#form.link)
 		this.#router.replace(linkOf(this.#state))
 		render(this.#root, split(
 			h('main', {'data-state': state},

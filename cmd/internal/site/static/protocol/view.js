@@ -52,7 +52,7 @@ class ProtocolView {
 	#link = new Link()
 	#tester = new Tester(() => this.#draw())
 	#player = new Player(id => this.#moveTo(id), () => this.#draw())
-	/** @type {{replay?: Replay, id: string}} the step that the user has chosen in a replay */
+	/** @type {{replay?: Replay, id: string}} the step that the user has chosen in a replay. That of a link waits for its replay. */
 	#position = {id: ''}
 	/** @type {number | undefined} */
 	#pause
@@ -97,6 +97,8 @@ class ProtocolView {
 		this.#page.set(shipped)
 		if (assignment && !shipped) this.#tester.describe(this.#page, assignment)
 		this.#restart()
+		this.#position = {id: link.get('step')}
+		this.#tester.show({chosen: link.get('failure')})
 	}
 
 	/** @param {boolean} visible */
@@ -137,8 +139,7 @@ class ProtocolView {
 
 	/** @param {Link} link */
 	#setLink(link) {
-		this.#link = link
-		this.#router.replace(link)
+		this.#link = link.without('failure', 'step')
 	}
 
 	/** @param {string} [text] */
@@ -202,7 +203,10 @@ class ProtocolView {
 
 	#render() {
 		const tester = this.#tester, replay = tester.replay.result, {report} = tester
-		this.#player.show(replay?.run.steps ?? [], this.#position.replay === replay ? this.#position.id : replay?.start ?? '')
+		this.#position.replay ??= replay
+		const step = this.#position.replay === replay ? this.#position.id : ''
+		this.#player.show(replay?.run.steps ?? [], step || replay?.start || '')
+		this.#router.replace(this.#link.with('failure', tester.chosen).with('step', step))
 		const call = tester.isStale || tester.replay.stale ? undefined : replay?.calls.at(this.#player.index)
 		const code = this.#file
 			? report?.listing.text && listing(report.listing, call)

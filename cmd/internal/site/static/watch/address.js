@@ -10,7 +10,7 @@
 /**
  * @typedef {object} WatchState
  * @property {Link} runs their settings, with any exercise, or a question of the tour
- * @property {Link} start where the user began, and Reset leads in an exercise
+ * @property {Link} [start] the exercise before the student's first change, to which Reset returns
  * @property {number} [prediction] the index of the chosen answer to that question
  * @property {Selected} [selected]
  * @property {number} [paused] the position of the cursor, from 0 to 1
@@ -21,7 +21,7 @@ const ownFields = ['start', 'prediction', 'selected', 'paused']
 
 /** @param {WatchState} state */
 export function linkOf({runs, start, prediction, selected, paused}) {
-	return runs.with('start', runs.get('goal') && runs.without('digest').changesTo(start.without('digest')))
+	return runs.with('start', start ? runs.without('digest').changesTo(start.without('digest')) : '')
 		.withIndex('prediction', prediction)
 		.with('selected', selected ? [selected.run + 1, selected.request, selected.tick].join() : '')
 		.with('paused', String(paused ?? ''))
@@ -37,7 +37,7 @@ export function stateOf(link) {
 	const [, run, request, tick] = /^([1-9]\d*),(\d+),(\d+)$/.exec(link.get('selected'))?.map(Number) ?? []
 	return {
 		runs,
-		start: link.get('start') ? runs.without('digest').changedBy(link.get('start')) : runs,
+		start: link.get('start') ? runs.without('digest').changedBy(link.get('start')) : undefined,
 		prediction: link.getIndex('prediction'),
 		selected: run ? {run: run - 1, request, tick} : undefined,
 		paused: /^(0(\.\d+)?|1)$/.test(paused) ? Number(paused) : undefined,

@@ -54,8 +54,10 @@ class WatchView {
 	#savedBeforeTour = new Memo('before the tour')
 	/** The link to which the tour returns. */
 	#beforeTour = new Link(this.#savedBeforeTour.get() ?? 'view=watch')
-	/** The link that was last opened or created. In an exercise, Reset returns to it. */
+	/** The link that was last opened. */
 	#opened = new Link('view=watch')
+	/** @type {Link | undefined} see WatchState */
+	#exerciseStart
 	/** Whether the slider has made the last change. All its moves share one entry of the history. */
 	#isSliding = false
 
@@ -80,14 +82,15 @@ class WatchView {
 
 	/** @returns {import('./address.js').WatchState} */
 	get #shown() {
-		return {runs: this.#state.link, start: this.#opened, prediction: this.#tour.prediction, selected: this.#selection.selected, paused: this.#playback.paused}
+		return {runs: this.#state.link, start: this.#exerciseStart, prediction: this.#tour.prediction, selected: this.#selection.selected, paused: this.#playback.paused}
 	}
 
 	/** @param {Link} link */
 	open(link) {
 		const {runs, start, prediction, selected, paused} = stateOf(link)
 		scrollTo(0, 0)
-		this.#opened = start
+		this.#opened = runs
+		this.#exerciseStart = start
 		this.#isSliding = false
 		this.#playback.paused = paused
 		const question = this.#tour.open(runs, prediction)
@@ -141,6 +144,7 @@ class WatchView {
 	#beforeChange({isSliding = false} = {}) {
 		if (!(isSliding && this.#isSliding)) this.#router.checkpoint()
 		this.#isSliding = isSliding
+		if (this.#state.plan.exercise) this.#exerciseStart ??= this.#state.base
 		this.#tour.active = false
 		this.#selection.selected = undefined
 		queueMicrotask(() => this.#inspector.dismiss()) // It redraws, which has to wait for the change.
@@ -177,9 +181,10 @@ class WatchView {
 	/** @param {Link} exercise */
 	#createExercise(exercise) {
 		this.#beforeChange()
-		this.#opened = exercise.without('digest').with('version', exercise.get('version') || catalog.version)
-		copyLink(this.#opened)
-		this.#state.show(this.#opened)
+		const link = exercise.with('version', catalog.version)
+		this.#exerciseStart = undefined
+		copyLink(link)
+		this.#state.show(link)
 		scrollTo(0, 0)
 	}
 
@@ -214,7 +219,7 @@ class WatchView {
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
 			legend(plan, runs.some(showsUnfinished), !tour.active),
 			definitions(context.metrics, plan.during),
-			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? this.#opened.href : '#view=watch'),
+			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? (this.#exerciseStart ?? state.base).href : '#view=watch'),
 			this.#dialogs(),
 		))
 	}
