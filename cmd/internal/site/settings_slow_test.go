@@ -74,14 +74,14 @@ func TestVaryTwoSettings(t *testing.T) {
 	t.Log("The preset of the map fills both controls.")
 	p.Click(".presets button:nth-child(2)")
 	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "finished"))
-	p.Click("#form-run")
+	p.Click(".head .status button")
 	p.Wait(shows("#form-run", "Run at least 144 simulations"))
 }
 
 func TestSettings(t *testing.T) {
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=zipfian&theta=0,0.9&nodes=2&"+tinyRuns)
-	p.Wait(shows("#form-run", "Run 4 simulations"))
+	p.Wait(experimentDone + " && " + shows("#form-run", "Run 4 simulations"))
 	p.Wait("document.querySelector('#form-keys').placeholder === '100000'")
 	p.Wait(shows(".others li", "Nodes"))
 	audit(t, p)
@@ -90,7 +90,7 @@ func TestSettings(t *testing.T) {
 	enter(p, "#form-clients", "many")
 	p.Wait(shows(".fields .problem", `“Clients”: "many" is not allowed`))
 	p.Wait("document.querySelector('#form-clients').ariaInvalid === 'true'")
-	waitForFields(p, "clients=many", "nodes=2", "theta=0,0.9")
+	waitForFields(p, "clients=many", "machines=2", "theta=0,0.9")
 	audit(t, p)
 	enter(p, "#form-clients", "128,256")
 	waitForFields(p, "clients=128,256")

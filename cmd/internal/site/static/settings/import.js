@@ -56,7 +56,7 @@ export class ImportDialog {
 			h('p', {}, 'Use a spec file, a table of round-trip times between regions, or a configuration of DBx1000, Deneva or BenchBase. ',
 				'It does not leave your computer.'),
 			input('Files', 'If a spec names a latency table, choose both.', {type: 'file', name: 'files', multiple: true}),
-			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', value: this.#text, rows: 7, spellcheck: 'false'})),
+			h('label', {}, 'Or paste the text', h('textarea', {name: 'text', ref: area => { area.value = this.#text }, rows: 7, spellcheck: 'false'})),
 			h('div', {class: 'table-options'},
 				input('Regions to keep', 'Of a latency table, separated by commas', {type: 'text', name: 'regions', placeholder: 'All'}),
 				input('Table number', 'If the text has several tables', {type: 'number', name: 'table', min: 1, placeholder: 'Automatic'}),
