@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
@@ -37,7 +39,7 @@ func TestShortSearchCoversTheStarvationOfALongRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, runs = specOf(t, flags+" --requests 50000")
-	b, long := report.Best[0], simulate(runs[0]).Starved
+	b, long := report.Best[0], result.StarvedMetric.Value(simulate(runs[0]), metric.All)
 	if v := b.Default.Metrics["starved"]; math.Abs(v.Mean-long) > v.Half || -b.Change.Mean-b.Change.Half > long {
 		t.Errorf("a long run starves %v, but the default is %v and the change %v", long, v, b.Change)
 	}
