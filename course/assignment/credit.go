@@ -65,7 +65,7 @@ func (a *Assignment) credit(items []Item) {
 		if item := &items[i]; item.Passed {
 			item.earned = item.Worth
 			if slices.ContainsFunc(baselines, func(b baseline) bool { return i < len(b) && b[i] }) {
-				item.earned *= progress
+				item.earned = float64(item.Worth * progress)
 			}
 		}
 	}

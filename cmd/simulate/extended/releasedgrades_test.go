@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"interleave/course/assignment"
@@ -26,7 +27,7 @@ func TestReleasedAssignments(t *testing.T) {
 	}
 }
 
-// Grading a class again, into the directory that a release wrote, gives the same table.
+// Grading a class again, into the directory that a release wrote, keeps its table, and gives the same one after the upgrade step.
 func TestReleasedGrades(t *testing.T) {
 	needs(t, "python3")
 	p := program{t, t.TempDir(), ""}
@@ -39,9 +40,19 @@ func TestReleasedGrades(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	p.edit("inputs/homework.yaml", "\nschedules:", "\ncredit: all\nschedules:")
 	p.run(1, words("test --assignment inputs/homework.yaml 0.11.0/submissions --out grades"))
-	got, err := os.ReadFile(filepath.Join(p.dir, "grades", "grades.csv"))
-	if want := released.Text(t, "0.11.0", "grades/grades.csv"); err != nil || string(got) != want {
-		t.Errorf("%v: the grades are\n%s\nwant\n%s", err, got, want)
+	stored := released.Text(t, "0.11.0", "grades/grades.csv")
+	for pattern, want := range map[string]string{
+		"grades/previous/*/grades.csv": stored,
+		"grades/grades.csv":            strings.Replace(stored, "T2 does not wait", "T2 aborts (wait-die) without waiting", 1),
+	} {
+		files, _ := filepath.Glob(filepath.Join(p.dir, pattern))
+		if len(files) != 1 {
+			t.Fatalf("%s matches %q", pattern, files)
+		}
+		if got, err := os.ReadFile(files[0]); err != nil || string(got) != want {
+			t.Errorf("%v: %s has\n%s\nwant\n%s", err, pattern, got, want)
+		}
 	}
 }
