@@ -290,10 +290,10 @@ func TestStoredRunsBelongToTheirCode(t *testing.T) {
 
 func TestReportKeepsTheRowsOfAFile(t *testing.T) {
 	p := withStarter(t)
-	p.write("rows.yaml", "rows: [Base = 2pl, Ours = mine commit=parallel colour=red]\n")
+	p.write("rows.yaml", "rows: [Old = 2pl victim=oldest, Base = 2pl, Ours = mine commit=parallel colour=red]\n")
 	p.run(0, words("run --spec rows.yaml --protocol-file ./mine.py --out out --charts over-time"+brief))
 	p.wantFile("out/figures/captions.txt", "over-time-commits.pdf")
-	p.run(0, words("report out --relative-to Base --figures again --charts over-time"), "vs Base", "Ours = mine commit=parallel")
+	p.run(0, words("report out --relative-to Base --figures again --charts over-time"), "vs Base", "Old = 2pl victim=oldest; Base = 2pl; Ours = mine commit=parallel")
 	p.wantFile("again/over-time-commits.svg", ">Ours<")
 	p.wantFile("again/over-time-commits.svg", `stroke="#b3182b"`)
 	p.run(0, words("verify out --protocol-file ./mine.py"), "identical contents")

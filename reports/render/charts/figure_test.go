@@ -147,7 +147,7 @@ func TestCoincidingPointsAreSetSideBySide(t *testing.T) {
 	for _, l := range p.lines {
 		got += fmt.Sprint(l.points[0].shift, l.points[1].shift, "; ")
 	}
-	if want := "-3 0; 3 0; 0 0; "; got != want || !shifted {
+	if want := "-4 0; 4 0; 0 0; "; got != want || !shifted {
 		t.Errorf("got the shifts %q, want %q", got, want)
 	}
 }

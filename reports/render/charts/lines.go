@@ -37,7 +37,7 @@ type line struct {
 type point struct {
 	x, y          float64
 	interval      plot.Estimate // that of y
-	shift         float64       // moves it to the right in the picture; see spreadMarkers
+	shift         float64       // moves its marker to the right, but not the line; see spreadMarkers
 	ringed        bool
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
@@ -128,7 +128,7 @@ func byLayer(a, b lineLook) int {
 func (p *linePlot) drawPoints(c *draw.Canvas, l *line) {
 	c.Begin(l.class, "")
 	for _, at := range l.points {
-		x, y := p.at(at), p.y.At(at.y)
+		x, y := p.at(at)+at.shift, p.y.At(at.y)
 		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, prose.UnsteadyMark)
 		}
@@ -204,7 +204,7 @@ func (p *panel) drawLines(c *Chart, s *Set, m *measure, y axis) {
 	}
 	c.Legend = s.legend(p.confs)
 	if s.forPaper && out.spreadMarkers() { // On a screen, a reader can pick one line instead.
-		c.notes = append(c.notes, "Points that coincide are set side by side")
+		c.notes = append(c.notes, "Markers that coincide are set side by side")
 	}
 	out.drawAlong(c, p.xs)
 }
@@ -243,7 +243,7 @@ func drawBeyond(c *draw.Canvas, bottom, end, at float64, label string) {
 // at returns the horizontal position of a point.
 func (p *linePlot) at(at point) float64 {
 	if p.swept != nil {
-		return p.swept.Place(at.x) + at.shift
+		return p.swept.Place(at.x)
 	}
 	return p.x.At(at.x)
 }

@@ -27,10 +27,10 @@ func staggered(line, n int) (shares []float64) {
 	return shares
 }
 
-// spreadMarkers shifts the points whose markers would cover each other, so that every series stays visible. A point
+// spreadMarkers shifts the markers that would cover each other, so that every series stays visible. A marker
 // remains nearest to its own value of x. It reports whether it has shifted any.
 func (p *linePlot) spreadMarkers() (shifted bool) {
-	const covering, step, widest = 4.0, 6.0, 24.0
+	const covering, step, widest = 4.0, 8.0, 24.0
 	var all []*point
 	var places []float64
 	for _, l := range p.lines {

@@ -85,17 +85,6 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 	return out.Flush()
 }
 
-// SettingColumns returns the indexes of the columns that identify a run, given the first line of WriteCSV.
-func SettingColumns(heads []string) (columns []int) {
-	others := append([]string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth, outcomeColumn}, RowColumns...)
-	for i, head := range heads {
-		if !slices.Contains(others, head) {
-			columns = append(columns, i)
-		}
-	}
-	return columns
-}
-
 // RowColumns are the last columns of a table, which it has only if the spec names its rows.
 var RowColumns = []string{"row", "row_position"}
 

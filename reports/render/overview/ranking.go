@@ -29,7 +29,7 @@ func RankResultsBy(name string, results []*result.Result) (Ranking, error) {
 	return Ranking{by: by}, err
 }
 
-// WithLayout returns the ranking with a layout for its charts and full tables.
+// WithLayout returns the ranking with a layout for its charts and tables.
 func (by Ranking) WithLayout(l dimension.Layout) Ranking {
 	by.layout = l
 	return by

@@ -2,12 +2,11 @@ package store
 
 import (
 	"bytes"
-	"encoding/csv"
 	"fmt"
 	"io"
 	"path/filepath"
 	"slices"
-	"strconv"
+	"strings"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/protofile"
@@ -58,38 +57,36 @@ func Present(dir string, results []*result.Result, log io.Writer) ([]*result.Res
 // has the definitions and colours.
 func inRowsOfData(dir string, rows []namedrows.Row, results []*result.Result) (ordered []*result.Result) {
 	text, _ := ReadBytes(filepath.Join(dir, DataFile)) // An unfinished directory has none.
-	in := csv.NewReader(bytes.NewReader(text))
-	heads, _ := in.Read()
-	name := slices.Index(heads, export.RowColumns[0])
-	position, settings := slices.Index(heads, export.RowColumns[1]), export.SettingColumns(heads)
-	if name < 0 || position < 0 {
-		return results
-	}
-	keyOf := func(cell func(column int) string) (key string) {
-		for _, column := range settings {
-			key += cell(column) + "\x00"
-		}
-		return key
-	}
-	unnamed := map[string]*result.Result{}
+	unplaced := map[float64][]*result.Result{}         // by throughput
 	for _, r := range results {
-		unnamed[keyOf(func(column int) string { return safecsv.Cell(r.ExactSetting(heads[column])) })] = r
+		unplaced[r.Throughput] = append(unplaced[r.Throughput], r)
 	}
-	placed := map[*result.Result]bool{}
-	for line, err := in.Read(); err == nil; line, err = in.Read() {
-		r := unnamed[keyOf(func(column int) string { return line[column] })]
-		if r == nil || placed[r] {
-			continue
-		}
-		placed[r], ordered = true, append(ordered, r)
-		at := slices.IndexFunc(rows, func(row namedrows.Row) bool { return safecsv.Cell(row.Name) == line[name] })
-		n, _ := strconv.Atoi(line[position])
-		if 0 < n && n <= len(rows) && (at < 0 || rows[n-1].Name == rows[at].Name) { // It was renamed since, or shares its name.
+	for _, line := range export.ReadRuns(bytes.NewReader(text)) {
+		candidates := slices.DeleteFunc(slices.Clone(unplaced[line.Throughput]), func(r *result.Result) bool { return !line.Describes(r) })
+		at := slices.IndexFunc(rows, func(row namedrows.Row) bool { return safecsv.Cell(row.Name) == line.Row })
+		if n := line.Position; 0 < n && n <= len(rows) && (at < 0 || rows[n-1].Name == rows[at].Name) { // It was renamed since, or shares its name.
 			at = n - 1
 		}
-		if at >= 0 {
-			r.Row = rows[at].At(at)
+		if at < 0 || len(candidates) == 0 {
+			continue
+		}
+		// A parameter that differs only between rows has no column, and may leave the throughput as it is.
+		r := slices.MaxFunc(candidates, func(a, b *result.Result) int { return likeness(rows[at], a) - likeness(rows[at], b) })
+		r.Row, ordered = rows[at].At(at), append(ordered, r)
+		unplaced[r.Throughput] = slices.DeleteFunc(unplaced[r.Throughput], func(o *result.Result) bool { return o == r })
+	}
+	return append(ordered, slices.DeleteFunc(results, func(r *result.Result) bool { return r.Row != nil })...)
+}
+
+// likeness is highest for the run that was given the parameters of a row, and no others.
+func likeness(row namedrows.Row, r *result.Result) (score int) {
+	for _, name := range r.Params("param") {
+		short := strings.TrimPrefix(name, r.Protocol()+".")
+		if strings.Contains(row.Variant+" ", short+"="+r.Setting(name)+" ") {
+			score++
+		} else {
+			score--
 		}
 	}
-	return append(ordered, slices.DeleteFunc(results, func(r *result.Result) bool { return placed[r] })...)
+	return score
 }
