@@ -112,7 +112,7 @@ func TestClusterScenarios(t *testing.T) {
 	p.Press("Home", "ArrowRight")
 	p.Wait(shows(".clock", "0.001 s"))
 	p.Press("Tab", "Enter")
-	p.Wait(shows(".clock", "0.1"))
+	p.Wait("parseFloat(document.querySelector('.clock b').innerText) > 0.1")
 	p.Press("Enter")
 
 	p.Resize(390, 800)

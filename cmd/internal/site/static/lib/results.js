@@ -21,6 +21,8 @@ const answerOf = request => new Promise((resolve, reject) => {
 
 /** @type {Promise<IDBDatabase> | undefined} */
 let database
+/** @type {Promise<never> | undefined} */
+let timeout
 
 /** @param {IDBTransactionMode} mode */
 async function openStore(mode) {
@@ -30,9 +32,10 @@ async function openStore(mode) {
 		// The index has the lengths too, so that eviction need not load the results.
 		request.addEventListener('upgradeneeded', () => request.result.createObjectStore('results').createIndex('age', ['time', 'length']))
 		answerOf(request).then(resolve, reject)
-		setTimeout(reject, openTimeoutMs)
 	})
-	return (await database).transaction('results', mode).objectStore('results')
+	timeout ??= new Promise((_, reject) => { setTimeout(reject, openTimeoutMs) })
+	// On a busy computer, the database opens after the timeout, and then serves the later calls.
+	return (await Promise.race([database, timeout])).transaction('results', mode).objectStore('results')
 }
 
 /** @type {number | undefined} */
