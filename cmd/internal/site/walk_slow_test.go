@@ -52,7 +52,7 @@ var walks = []walk{
 // notState selects the parts of a screen that its address need not restore.
 var notState = strings.Join([]string{
 	"dialog, .menu > div",                  // They close, but keep what was typed; see TestTypedTextIsKept.
-	".history",                             // It is disabled while empty, and a new window adds its experiment.
+	".history, .menu:has(> .history)",      // It is disabled while empty, and a new window adds its experiment.
 	".provenance, .facts > span",           // They say whether the link that was opened had the digest of the results.
 	".cluster .status.failed, .inspection", // They are about an action that changed nothing.
 	".schedule .result.stale",              // It is that of an earlier text.
