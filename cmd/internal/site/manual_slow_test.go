@@ -2,7 +2,40 @@
 
 package site
 
-import "testing"
+import (
+	"slices"
+	"testing"
+
+	"interleave"
+	"interleave/internal/manual"
+	"interleave/internal/testutil/browser"
+)
+
+// The page has no stemmer, and must still find what simulate help does.
+func TestManualSearchAgreesWithGo(t *testing.T) {
+	t.Parallel()
+	m, err := manual.Render(interleave.Source())
+	if err != nil {
+		t.Fatal(err)
+	}
+	search, address := m.NewSearch(), listen(t, Handler(built(t)))
+	browser.Each(t, browser.Look{Width: 1280, Height: 800, Still: true}, func(t *testing.T, p *browser.Page) {
+		for _, query := range []string{"how is starvation defined", "starving", "deadlock", "deadlocking", "--until", "zipf", "retrying constructor"} {
+			p.Open(address + "manual/index.html")
+			p.Click("#query")
+			p.Type(query)
+			p.Wait("document.querySelector('#results li')")
+			var got, want []string
+			p.Eval("[...document.querySelectorAll('#results li a')].slice(0, 3).map(a => a.getAttribute('href').replace(/[?].*#/, '#'))", &got)
+			for _, entry := range search.Find(query, 3) {
+				want = append(want, entry.URL)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("%q finds %q, want %q", query, got, want)
+			}
+		}
+	})
+}
 
 func TestManualTab(t *testing.T) {
 	t.Parallel()

@@ -139,7 +139,7 @@ func (s *nativeSite) serveBuild(w http.ResponseWriter, r *http.Request) {
 func (s *nativeSite) serveIndex(w http.ResponseWriter, r *http.Request) {
 	s.edits.Reload()
 	w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'")
-	page, err := execute("index.html", indexPage{frame{Version: sim.Version}, nativeCatalog(r.Host)})
+	page, err := execute("index.html", indexPage{frame{Version: sim.Version}, nativeCatalog(r.Host), nil})
 	serveOrFail(w, r, map[string][]byte{"index.html": page}, err)
 }
 

@@ -39,7 +39,6 @@ var pyodideNotice []byte
 // pythonManifest is python/manifest.json. Under simulate serve, it also tells the page that the static site has been built.
 type pythonManifest struct {
 	Module fileInfo `json:"module"`
-	Build  string   `json:"build"`
 	// Files are compressed with gzip, because a static host may not do that.
 	Files []fileInfo `json:"files"`
 	// Missing says why there are no Files, or is "".
@@ -49,7 +48,7 @@ type pythonManifest struct {
 // addPython adds Pyodide for the editor. If fetch fails, the site is complete except for the editor, which says so.
 func addPython(ctx context.Context, files map[string][]byte, fetch func(context.Context) ([]byte, error)) (err error) {
 	module := files[editorModuleFile]
-	manifest := pythonManifest{Module: fileInfo{editorModuleFile, len(module)}, Build: hashOf([][]byte{module}), Files: []fileInfo{}}
+	manifest := pythonManifest{Module: fileInfo{editorModuleFile, len(module)}, Files: []fileInfo{}}
 	archive, missing := fetch(ctx)
 	var unpacked map[string][]byte
 	if missing == nil {

@@ -8,7 +8,7 @@
 //	manual/                the manual as static pages, and its search
 //	simulator.bin          the simulator as compressed WebAssembly
 //	python/                Pyodide and a second simulator, which only the editor of the Protocol view loads
-//	loader.js              downloads and compiles it, once for all workers
+//	loader.js              unpacks and compiles it, once for all workers
 //	worker.js              runs the simulator, through the Go toolchain's wasm_exec.js
 //
 // The JavaScript draws and handles events. Decisions and wording are in one Go package for each view, which it calls
@@ -24,7 +24,9 @@ package site
 import (
 	"context"
 	"embed"
+	"hash/fnv"
 	"io/fs"
+	"path"
 	"reflect"
 	"strings"
 
@@ -88,8 +90,23 @@ func Files(ctx context.Context) (map[string][]byte, error) {
 	if err := addManual(files); err != nil {
 		return nil, err
 	}
-	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, staticCatalog(files[moduleFile])})
+	files["index.html"], err = execute("index.html", indexPage{frame{Version: sim.Version}, staticCatalog(files[moduleFile]), checksumsOf(files)})
 	return files, err
+}
+
+// checksumsOf returns the checksums of the files that lib/fetch.js downloads for a view. With them, a page refuses the
+// files of another build, whose results it would store as its own.
+func checksumsOf(files map[string][]byte) map[string]uint32 {
+	checksums := map[string]uint32{}
+	for name, content := range files { // order: each file has its own entry
+		isData := (path.Ext(name) == ".json" || path.Ext(name) == ".bin") && !strings.HasPrefix(name, "manual/")
+		if isData || path.Base(name) == "worker.js" || name == supportScript {
+			sum := fnv.New32a()
+			sum.Write(content)
+			checksums[name] = sum.Sum32()
+		}
+	}
+	return checksums
 }
 
 // sharedFiles returns the files that do not depend on the kind of worker, except for the manual.
@@ -102,9 +119,9 @@ func sharedFiles() (map[string][]byte, error) {
 // read returns the files below a folder, except for the declarations that only the type checker needs.
 func read(from fs.FS, folder string) (map[string][]byte, error) {
 	files := map[string][]byte{}
-	err := fs.WalkDir(from, folder, func(path string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && !strings.HasSuffix(path, ".d.ts") {
-			files[strings.TrimPrefix(path, folder+"/")], err = fs.ReadFile(from, path)
+	err := fs.WalkDir(from, folder, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && !strings.HasSuffix(name, ".d.ts") {
+			files[strings.TrimPrefix(name, folder+"/")], err = fs.ReadFile(from, name)
 		}
 		return err
 	})

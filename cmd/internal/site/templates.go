@@ -23,7 +23,8 @@ type frame struct {
 // indexPage is the data of templates/index.html.
 type indexPage struct {
 	frame
-	Catalog *catalog
+	Catalog   *catalog
+	Checksums map[string]uint32 // is nil under simulate serve
 }
 
 // execute fills in a file of the folder templates.

@@ -2,8 +2,9 @@
 
 import {checkpoint, currentLink, record} from './lib/address.js'
 import {catalog} from './lib/catalog.js'
-import {h, messageOf, render} from './lib/dom.js'
+import {h, render} from './lib/dom.js'
 import {followEdits} from './lib/edits.js'
+import {cannotLoad, fetchText, inTime} from './lib/fetch.js'
 import {Link} from './lib/link.js'
 import {sharedModule} from './lib/module.js'
 import {loadStart} from './lib/start.js'
@@ -70,22 +71,39 @@ async function route() {
 	try {
 		const loading = loaded.get(name) ?? load(name)
 		loaded.set(name, loading)
+		loading.catch(() => loaded.delete(name))
 		const {view, root} = await loading
 		if (superseded()) return
 		show(root, view)
+		if (!catalog.nativeHost) preload(name)
 		if (links.get(name) === String(link)) return
 		remember(name, link)
 		view.open(link)
 	} catch (error) {
-		if (!superseded()) showMessage(`${tab.text} cannot be loaded`, `Check the connection and reload the page (${messageOf(error)}).`)
+		if (!superseded()) showMessage(`${tab.text} cannot be loaded`, cannotLoad('This view', error), 'Reload')
 	}
 }
 
 /** @param {string} name */
 async function load(name) {
-	const [{createView}, start] = await Promise.all([modules[name](), loadStart(name)])
+	const [{createView}, start] = await Promise.all([inTime(`${name}/view.js`, modules[name]()), loadStart(name)])
 	const root = Object.assign(document.createElement('div'), {className: name})
 	return {root, view: createView(root, start, routerOf(name))}
+}
+
+/**
+ * Downloads the rest of the static site, so that the page keeps working if the network goes or the site is replaced.
+ * A view that needs a file which has failed here asks for it again, and reports any error.
+ * @param {string} shown the name of the view on the screen
+ */
+async function preload(shown) {
+	const simulator = shown === 'protocol' ? undefined : sharedModule.load() // The editor has a simulator of its own.
+	// A browser remembers a failed import, so none is attempted on a network that has just failed.
+	const views = Promise.all([...Object.keys(modules), 'settings'].map(name => fetchText(`${name}/start.json`)))
+		.then(() => Promise.all([
+			...Object.values(modules).map(importView => importView()), import('./settings/settings.js'), import('./settings/dialog.js'),
+		]))
+	await Promise.allSettled([simulator, views])
 }
 
 /**
@@ -137,10 +155,11 @@ function show(root, view) {
 /**
  * @param {string} title
  * @param {string} [text]
+ * @param {string} [reload] the label of a button that reloads the page
  */
-function showMessage(title, text) {
+function showMessage(title, text, reload) {
 	const root = document.createElement('main')
-	render(root, h('h1', {}, title), text && h('p', {role: 'alert'}, text))
+	render(root, h('h1', {}, title), text && h('p', {role: 'alert'}, text), reload && h('button', {onclick: () => location.reload()}, reload))
 	show(root)
 }
 

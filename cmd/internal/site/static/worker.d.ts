@@ -1,7 +1,5 @@
 // The globals of worker.js.
 
-declare function importScripts(...urls: string[]): void
-
 /** Go is defined by wasm_exec.js, which comes with the Go toolchain. */
 declare class Go {
 	importObject: WebAssembly.Imports

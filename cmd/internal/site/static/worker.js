@@ -1,6 +1,5 @@
 // The script of a web worker, which connects lib/simulator.js with command webworker. The first message has the compiled
-// WebAssembly module, and each later one a request.
-importScripts('wasm_exec.js')
+// WebAssembly module, and each later one a request. lib/module.js puts wasm_exec.js before this script.
 
 /** @param {import('./lib/simulator.js').WorkerMessage} message */
 const send = message => postMessage(message)

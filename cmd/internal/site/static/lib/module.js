@@ -1,40 +1,49 @@
 // The simulator's WebAssembly module. It is downloaded and compiled once, and all workers share it.
 
 import {catalog} from './catalog.js'
+import {fetchFile, fetchText, inTime} from './fetch.js'
 
-/** @typedef {{kind: 'progress', fraction: number} | {kind: 'module', module: WebAssembly.Module} | {kind: 'failure', reason: string}} LoaderMessage */
+/** @typedef {{module?: WebAssembly.Module, failure?: string}} LoaderMessage is empty when the loader has started */
 
 /**
- * Downloads the module. A compiled one cannot be passed to another origin, so asBytes leaves it as a Uint8Array.
- * @param {import('./api.js').FileInfo & {build: string, asBytes?: boolean}} request
+ * Downloads a module. A compiled one cannot be passed to another origin, so asBytes leaves it as a Uint8Array.
+ * @param {import('./api.js').FileInfo & {asBytes?: boolean}} request
  * @param {(fraction: number) => void} onProgress
- * @returns {Promise<WebAssembly.Module>}
  */
-export async function runLoader(request, onProgress) {
+export async function runLoader({name, bytes, asBytes}, onProgress) {
 	const loader = new Worker('loader.js', {type: 'module'})
-	loader.postMessage(request)
+	/** @type {() => Promise<LoaderMessage>} */
+	const nextMessage = () => new Promise((resolve, reject) => {
+		loader.onerror = () => reject(new Error('loader.js does not start'))
+		loader.onmessage = ({data}) => resolve(data)
+	})
 	try {
-		return await new Promise((resolve, reject) => {
-			loader.addEventListener('error', () => reject(new Error('loader.js does not start')))
-			loader.addEventListener('message', (/** @type {MessageEvent<LoaderMessage>} */ {data}) => {
-				if (data.kind === 'progress') onProgress(data.fraction)
-				else if (data.kind === 'module') resolve(data.module)
-				else reject(new Error(data.reason))
-			})
+		await inTime('loader.js', nextMessage())
+		let percent = 0
+		const file = await fetchFile(name, received => {
+			if (Math.floor(100 * received / bytes) === percent) return // Each report redraws a view.
+			percent = Math.floor(100 * received / bytes)
+			onProgress(received / bytes)
 		})
+		loader.postMessage({file, asBytes})
+		const {module, failure} = await nextMessage()
+		if (!module) throw new Error(failure)
+		return module
 	} finally {
 		loader.terminate()
 	}
 }
 
+/** @typedef {{module: WebAssembly.Module, script: string}} WorkerCode script is a URL in memory, so a new worker needs no network */
+
 /** SharedModule dispatches the event "change" whenever its progress changes. */
 class SharedModule extends EventTarget {
 	/** @type {number | undefined} the fraction that has arrived, from the start of the download to the end of compilation */
 	progress
-	/** @type {Promise<WebAssembly.Module> | undefined} */
+	/** @type {Promise<WorkerCode> | undefined} */
 	#module
 
-	/** Returns the compiled module. If that fails, the next call tries again. */
+	/** Returns the code of a worker. If that fails, the next call tries again. */
 	load() {
 		this.#module ??= this.#download().catch(error => {
 			this.#module = undefined
@@ -43,11 +52,13 @@ class SharedModule extends EventTarget {
 		return this.#module
 	}
 
-	/** @returns {Promise<WebAssembly.Module>} */
+	/** @returns {Promise<WorkerCode>} */
 	async #download() {
 		this.#setProgress(0)
 		try {
-			return await runLoader({...catalog.module, build: catalog.build}, fraction => this.#setProgress(fraction))
+			const scripts = await Promise.all(['wasm_exec.js', 'worker.js'].map(fetchText))
+			const module = await runLoader(catalog.module, fraction => this.#setProgress(fraction))
+			return {module, script: URL.createObjectURL(new Blob([scripts.join(';\n')], {type: 'text/javascript'}))}
 		} finally {
 			this.#setProgress(undefined)
 		}

@@ -1,7 +1,7 @@
 // The client of the simulator, which runs in a web worker or in a process of the server. Package webapi defines the protocol.
 
 import {catalog} from './catalog.js'
-import {messageOf} from './dom.js'
+import {cannotLoad} from './fetch.js'
 import {sharedModule} from './module.js'
 import {startNativeWorker} from './native.js'
 
@@ -92,31 +92,10 @@ export class Simulator {
 	}
 
 	#startWorker() {
-		if (!this.#start) {
-			this.#startWebWorker()
-			return
-		}
-		const worker = this.#start(message => worker === this.#worker && this.#receive(message))
+		/** @param {WorkerMessage} message */
+		const onMessage = message => { if (worker === this.#worker) this.#receive(message) }
+		const worker = this.#start?.(onMessage) ?? startWebWorker(onMessage, () => this.#reportLoading())
 		this.#worker = worker
-	}
-
-	async #startWebWorker() {
-		const worker = new Worker('worker.js')
-		this.#worker = worker
-		worker.addEventListener('message', ({data}) => worker === this.#worker && this.#receive(data))
-		worker.addEventListener('error', event => {
-			event.preventDefault()
-			if (worker === this.#worker) this.#fail(this.#ready ? crashed : cannotLoad(event.message ?? 'worker.js'))
-		})
-		const report = () => this.#reportLoading()
-		sharedModule.addEventListener('change', report)
-		try {
-			worker.postMessage(await sharedModule.load())
-		} catch (error) {
-			if (worker === this.#worker) this.#fail(cannotLoad(messageOf(error)))
-		} finally {
-			sharedModule.removeEventListener('change', report)
-		}
 	}
 
 	/** Tells the waiting calls how much of the module has arrived, if it is loading. */
@@ -182,5 +161,33 @@ export class Simulator {
 	}
 }
 
-/** @param {string} reason */
-const cannotLoad = reason => `The simulator cannot be loaded (${reason}). Check the connection and try again.`
+/**
+ * Starts a web worker, as soon as its code has loaded.
+ * @param {(message: WorkerMessage) => void} onMessage
+ * @param {() => void} onLoading
+ * @returns {WorkerHandle}
+ */
+function startWebWorker(onMessage, onLoading) {
+	/** @type {Worker | undefined} */
+	let worker
+	let isEnded = false
+	sharedModule.addEventListener('change', onLoading)
+	sharedModule.load().then(({module, script}) => {
+		if (isEnded) return
+		worker = new Worker(script)
+		worker.addEventListener('message', ({data}) => onMessage(data))
+		worker.addEventListener('error', event => {
+			event.preventDefault()
+			onMessage({kind: 'exit'})
+		})
+		worker.postMessage(module)
+	}).catch(error => onMessage({kind: 'failure', reason: cannotLoad('The simulator', error)}))
+		.finally(() => sharedModule.removeEventListener('change', onLoading))
+	return {
+		postMessage: request => worker?.postMessage(request),
+		terminate() {
+			isEnded = true
+			worker?.terminate()
+		},
+	}
+}

@@ -87,7 +87,7 @@ export function search(index, query) {
  */
 function excerpt(text, patterns) {
 	const {line, positions} = text.split('\n')
-		.map(line => ({line, positions: patterns.map(p => line.search(p)).filter(position => position >= 0)}))
+		.map(each => ({line: each, positions: patterns.map(p => each.search(p)).filter(position => position >= 0)}))
 		.reduce((best, other) => new Set(other.positions).size > new Set(best.positions).size ? other : best)
 	const position = positions.length ? Math.min(...positions) : 0
 	const start = position < excerptLength / 2 ? 0 : line.lastIndexOf(' ', position - excerptLength / 4) + 1

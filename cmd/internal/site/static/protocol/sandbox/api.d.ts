@@ -12,7 +12,6 @@ export interface FileInfo {
 
 export interface PythonManifest {
 	module: FileInfo
-	build: string
 	files: Array<FileInfo>
 	missing: string
 }

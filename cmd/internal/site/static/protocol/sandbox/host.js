@@ -4,7 +4,8 @@
 // Python can reach the globals of that worker. Its messages are therefore untrusted: they are limited here, shown only as
 // text, and never stored.
 
-import {messageOf} from '../../lib/dom.js'
+import {catalog} from '../../lib/catalog.js'
+import {cannotLoad, fetchFile, fetchJSON, StatusError} from '../../lib/fetch.js'
 import {runLoader} from '../../lib/module.js'
 
 /** @import {WorkerMessage} from '../../lib/simulator.js' */
@@ -27,15 +28,8 @@ const maxMessagesPerSecond = 1000
 /** The limits of a response. They are several times those of a replay. */
 const maxResponseLength = 8e6, maxResponseValues = 2e5
 
-/** @param {string} path */
-async function fetchFile(path) {
-	const response = await fetch(path)
-	if (!response.ok || !response.body) throw new Error(`${path}: ${response.status} ${response.statusText}`)
-	return response.body
-}
-
-/** @param {ReadableStream} stream */
-const bytesOf = async stream => new Uint8Array(await new Response(stream).arrayBuffer())
+/** @param {ReadableStream | Blob} body */
+const bytesOf = async body => new Uint8Array(await new Response(body).arrayBuffer())
 
 /**
  * @param {(text: string) => void} onStatus
@@ -43,38 +37,47 @@ const bytesOf = async stream => new Uint8Array(await new Response(stream).arrayB
  */
 async function fetchManifest(onStatus) {
 	for (;;) {
-		const response = await fetch('python/manifest.json', {cache: 'no-cache'})
-		if (response.ok) return response.json()
-		if (response.status !== 503) throw new Error(`python/manifest.json: ${response.status} ${response.statusText}`)
+		try {
+			return await fetchJSON('python/manifest.json')
+		} catch (error) {
+			const isBeingBuilt = catalog.nativeHost && error instanceof StatusError && error.status === 503
+			if (!isBeingBuilt) throw error
+		}
 		onStatus('simulate serve is building the editor, which takes a minute or two…')
 		await new Promise(resolve => { setTimeout(resolve, 1000) })
 	}
 }
+
+/** MissingError says that the site was built without the editor's files. */
+class MissingError extends Error {}
 
 /**
  * Returns the files of the worker, by name.
  * @param {(text: string) => void} onStatus
  */
 async function download(onStatus) {
-	const {module, build, files, missing} = await fetchManifest(onStatus)
-	if (missing) throw new Error(missing)
+	const {module, files, missing} = await fetchManifest(onStatus)
+	if (missing) throw new MissingError(missing)
 	const total = files.reduce((sum, file) => sum + file.bytes, module.bytes)
-	let others = 0, fraction = 0
-	const report = () => onStatus(`Loading Python and the simulator: ${((others + fraction * module.bytes) / 1e6).toFixed(1)} of ${(total / 1e6).toFixed(1)} MB`)
+	let others = 0, fraction = 0, hasFailed = false
+	const report = () => hasFailed || onStatus(`Loading Python and the simulator: ${((others + fraction * module.bytes) / 1e6).toFixed(1)} of ${(total / 1e6).toFixed(1)} MB`)
 	report()
 	return Object.fromEntries(await Promise.all([
-		runLoader({...module, build, asBytes: true}, arrived => {
+		runLoader({...module, asBytes: true}, arrived => {
 			fraction = arrived
 			report()
 		}).then(bytes => ['simulator', bytes]),
 		...['wasm_exec.js', 'protocol/sandbox/worker.js'].map(async path => [path.replace(/.*\//, ''), await bytesOf(await fetchFile(path))]),
 		...files.map(async ({name, bytes}) => {
-			const content = await bytesOf((await fetchFile(`python/${name}.bin?build=${build}`)).pipeThrough(new DecompressionStream('gzip')))
+			const content = await bytesOf((await fetchFile(`python/${name}.bin`)).stream().pipeThrough(new DecompressionStream('gzip')))
 			others += bytes
 			report()
 			return [name, content]
 		}),
-	]))
+	]).catch(error => {
+		hasFailed = true // The other downloads go on.
+		throw error
+	}))
 }
 
 /** @type {ReturnType<typeof download> | undefined} is kept, because a worker is replaced after an endless loop */
@@ -144,7 +147,7 @@ export function startSandbox(onMessage, onStatus) {
 	}
 	start().catch(error => {
 		downloading = undefined
-		fail(messageOf(error))
+		fail(error instanceof MissingError ? error.message : cannotLoad('The editor', error))
 	})
 	return {
 		/** @param {string} request */
