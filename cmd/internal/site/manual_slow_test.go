@@ -24,9 +24,9 @@ func TestManualSearchAgreesWithGo(t *testing.T) {
 			p.Open(address + "manual/index.html")
 			p.Click("#query")
 			p.Type(query)
-			p.Wait("document.querySelector('#results li')")
+			p.Wait("document.querySelector('#found li')")
 			var got, want []string
-			p.Eval("[...document.querySelectorAll('#results li a')].slice(0, 3).map(a => a.getAttribute('href').replace(/[?].*#/, '#'))", &got)
+			p.Eval("[...document.querySelectorAll('#found li a')].slice(0, 3).map(a => a.getAttribute('href').replace(/[?].*#/, '#'))", &got)
 			for _, entry := range search.Find(query, 3) {
 				want = append(want, entry.URL)
 			}
@@ -48,9 +48,9 @@ func TestManualTab(t *testing.T) {
 
 	p.Click("#query")
 	p.Type("--election-timeout")
-	p.Wait(shows("#results li", "Settings"))
+	p.Wait(shows("#found li", "Settings"))
 	audit(t, p)
-	followToPage(p, `#results a[href*="reference/settings.html"]`)
+	followToPage(p, `#found a[href*="reference/settings.html"]`)
 	p.Wait(`[...CSS.highlights.get('match') ?? []].some(range => {
 		const box = range.getBoundingClientRect()
 		return range.startContainer.parentElement.closest('article') && box.top > 0 && box.bottom < innerHeight

@@ -31,6 +31,7 @@ func TestManualPages(t *testing.T) {
 		}
 	}
 	link := regexp.MustCompile(`<(?:a|img|link|script) [^>]*?(?:href|src)="([^"]*)"`)
+	id := regexp.MustCompile(`<\w+ [^>]*?\bid="([^"]*)"`)
 	tag := regexp.MustCompile(`</?(\w+)[^>]*>`)
 	markdownTag := regexp.MustCompile(`^(a|blockquote|br|code|em|h[1-4]|img|li|ol|p|pre|span|strong|table|tbody|td|th|thead|tr|ul)$`)
 	for name, content := range files {
@@ -48,6 +49,14 @@ func TestManualPages(t *testing.T) {
 			case to.Fragment != "" && !strings.Contains(string(files[to.Path]), `id="`+to.Fragment+`"`):
 				t.Errorf("%s: %s has no heading #%s", name, to.Path, to.Fragment)
 			}
+		}
+		// The style of the page's own element would apply to a heading with the same name.
+		ids := map[string]bool{}
+		for _, m := range id.FindAllStringSubmatch(string(content), -1) {
+			if ids[m[1]] {
+				t.Errorf("%s: two elements have the id %s", name, m[1])
+			}
+			ids[m[1]] = true
 		}
 		_, article, _ := strings.Cut(string(content), "<article>")
 		article, _, _ = strings.Cut(article, "</article>")

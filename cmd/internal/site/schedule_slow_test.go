@@ -150,3 +150,15 @@ A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n
 	visit(p, scheduleLink("r1(x) r2(x) w1(x) w2(x) c1 c2", "foundationdb")+"&step=6")
 	waitForSchedule(p, ".explain", "not_committed")
 }
+
+func TestAdviceInANoteIsAControl(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, scheduleLink("xl1(A) xl2(B) xl1(B) xl2(A)", "2pl")+"&step=end")
+	p.Wait(shows("ul.note", "use the parameter detect=off") + " && !" + shows("ul.note", "--param"))
+	p.Click("ul.note button")
+	p.Wait(shows(".params summary", "detect=off") + " && !document.querySelector('.stale') && !" + shows("ul.note", "The victim"))
+
+	visit(p, "view=labs&lab=lost-update")
+	runLab(t, p, "lost-update")
+	p.Wait(`document.querySelector('.explanation a[href="manual/evidence/simulator.html"]')`)
+}

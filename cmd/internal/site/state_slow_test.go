@@ -178,7 +178,7 @@ func TestManualKeepsItsSearch(t *testing.T) {
 	p := native.open(t, "view=labs")
 	followToPage(p, ".top nav a:last-child")
 	enter(p, "#query", "election timeout")
-	const result = `#results a[href*="settings.html"]`
+	const result = `#found a[href*="settings.html"]`
 	p.Wait("document.querySelector(" + quote(result) + ")")
 	p.Click(result)
 	p.WaitAcrossReloads("document.readyState == 'complete' && location.pathname.endsWith('settings.html')")

@@ -102,7 +102,7 @@ func TestEveryViewSurvivesTheManual(t *testing.T) {
 	p.Wait("document.querySelector('#schedule-text')?.value == 'r1(q) c1'")
 
 	followToPage(p, manualTab)
-	p.Wait("location.pathname.endsWith('paper.html') && document.querySelector('#query').value == 'raft' && document.querySelector('#results li')")
+	p.Wait("location.pathname.endsWith('paper.html') && document.querySelector('#query').value == 'raft' && document.querySelector('#found li')")
 }
 
 func TestStoredRunsBelongToOneBuild(t *testing.T) {

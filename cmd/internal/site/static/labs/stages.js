@@ -1,6 +1,6 @@
 // The four stages of a lab: predict, run, result and explanation.
 
-import {icon} from '../lib/components.js'
+import {icon, withManualLinks} from '../lib/components.js'
 import {h} from '../lib/dom.js'
 import {taskStatus} from '../lib/task.js'
 import {caseCard, caseSelector} from './cases.js'
@@ -82,8 +82,8 @@ export const resultStage = result => stage('Result', null,
 /** @param {Result} result */
 export const explanationStage = result => stage('Explanation', null,
 	h('div', {class: 'card'},
-		result.explanation.map(paragraph => h('p', {}, paragraph)),
-		result.provenance && h('p', {class: 'note'}, result.provenance),
+		result.explanation.map(paragraph => h('p', {}, withManualLinks(paragraph))),
+		result.provenance && h('p', {class: 'note'}, withManualLinks(result.provenance)),
 	),
 )
 

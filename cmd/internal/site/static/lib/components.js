@@ -18,6 +18,14 @@ const iconPaths = {
 export const icon = name => h('svg', {class: 'icon', viewBox: '0 0 14 14', 'aria-hidden': true}, h('path', {d: iconPaths[name]}))
 
 /**
+ * Turns the paths of the manual's pages in a text into links.
+ * @param {string} text
+ * @returns {Child[]}
+ */
+export const withManualLinks = text => text.split(/\bdocs\/([a-z]+\/[a-z-]+)\.md\b/)
+	.map((part, i) => i % 2 ? h('a', {href: `manual/${part}.html`}, 'the manual') : part)
+
+/**
  * The marker of a protocol or of another series, in its colour.
  * @param {import('./api.js').Style} style
  */

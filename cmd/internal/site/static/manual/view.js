@@ -8,7 +8,7 @@ import {patternsOf, search} from './search.js'
 const maxResults = 30
 
 const input = /** @type {HTMLInputElement} */ (document.getElementById('query'))
-const results = /** @type {HTMLElement} */ (document.getElementById('results'))
+const results = /** @type {HTMLElement} */ (document.getElementById('found'))
 const article = /** @type {HTMLElement} */ (document.querySelector('article'))
 
 /** @type {Promise<import('./search.js').Index> | undefined} */

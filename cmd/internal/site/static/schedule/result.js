@@ -36,8 +36,15 @@ export const hiddenVerdicts = onSkip => h('section', {class: 'verdict', 'aria-la
 /**
  * @param {string[]} texts
  * @param {'notice' | 'note'} appearance
+ * @param {(name: string, value: string) => void} onParam follows a note's advice, which the command line gives as a flag
  */
-export const notes = (texts, appearance) => texts.length > 0 && h('ul', {class: appearance}, texts.map(text => h('li', {}, text)))
+export function notes(texts, appearance, onParam) {
+	const withControls = (/** @type {string} */ text) => text.split(/--param ([\w-]+=[\w-]+)/).map((part, i) => {
+		const [name, value] = part.split('=')
+		return i % 2 ? h('button', {type: 'button', class: 'link', onclick: () => onParam(name, value)}, `the parameter ${part}`) : part
+	})
+	return texts.length > 0 && h('ul', {class: appearance}, texts.map(text => h('li', {}, withControls(text))))
+}
 
 /** More runs than this, or longer names, need a menu instead of buttons. */
 const maxSegments = 4, maxSegmentLength = 16

@@ -2,7 +2,7 @@
 // typed and chosen, and package webschedule computes all that is shown.
 
 import {catalog} from '../lib/catalog.js'
-import {commandBar, focusMain, panelShortcut, sentence, split} from '../lib/components.js'
+import {commandBar, focusMain, panelShortcut, sentence, split, withManualLinks} from '../lib/components.js'
 import {h, render} from '../lib/dom.js'
 import {Link} from '../lib/link.js'
 import {Simulator} from '../lib/simulator.js'
@@ -185,7 +185,7 @@ class ScheduleView {
 				h('h1', {class: 'visually-hidden'}, 'Schedule'),
 				panelShortcut('Edit the schedule'),
 				taskStatus(this.#response, 'Running the schedule'),
-				problem && h('p', {class: `status failed ${this.#response.stale ? 'stale' : ''}`, role: 'alert'}, h('span', {}, sentence(problem.message))),
+				problem && h('p', {class: `status failed ${this.#response.stale ? 'stale' : ''}`, role: 'alert'}, h('span', {}, withManualLinks(sentence(problem.message)))),
 				note && h('p', {class: 'notice origin'}, note),
 				result && h('div', {class: this.#isStale ? 'result stale' : 'result', inert: this.#isStale}, this.#resultContent(result, runIndex)),
 			),
@@ -219,14 +219,18 @@ class ScheduleView {
 			this.#moveTo(lastStep)
 			focusMain()
 		}
+		const setParam = (/** @type {string} */ name, /** @type {string} */ value) => {
+			const others = this.#link.getAll('param').filter(param => !param.startsWith(`${name}=`))
+			this.#edit(this.#link.with('protocol', this.#controls?.protocol ?? '').with('param', ...others, `${name}=${value}`))
+		}
 		const precedence = isAtEnd ? result.precedence : result.precedence && precedenceSoFar(result.precedence, run?.steps ?? [], index)
 		return [
 			isAtEnd ? verdicts([...result.written, ...run?.verdicts ?? []], () => this.#showDialog('details')) : hiddenVerdicts(skip),
-			notes(result.warnings, 'notice'),
+			notes(result.warnings, 'notice', setParam),
 			runChooser(isAtEnd ? result.runs : withoutOutcomes(result.runs), runIndex, chooseRun),
 			run && step && stepper(run, this.#player),
 			stateCards(step, precedence),
-			isAtEnd && notes(run?.notes ?? [], 'note'),
+			isAtEnd && notes(run?.notes ?? [], 'note', setParam),
 			isAtEnd && tableCards([...result.tables, ...run?.tables ?? []]),
 			isAtEnd && run && otherProtocols(this.#others, this.#linkUnder, () => this.#showDialog('comparison')),
 			commandBar(result.command),
