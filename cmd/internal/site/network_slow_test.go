@@ -16,7 +16,7 @@ import (
 	"interleave/internal/testutil/browser"
 )
 
-// Once a page has loaded, the main job of each view needs no network. TestEditor has that of the Protocol view.
+// Once a view has loaded, its main job needs no network. TestEditor has that of the Protocol view.
 func TestMainJobsOffline(t *testing.T) {
 	t.Parallel()
 	cli, site := newExperimentCLI(t), Handler(built(t))
@@ -29,10 +29,11 @@ func TestMainJobsOffline(t *testing.T) {
 			site.ServeHTTP(w, r)
 		})) + "#view=experiment")
 		p.Wait(experimentDone + ` && !document.querySelector('.status.loading') &&
-			['simulator.bin', 'settings/dialog.js'].every(name => performance.getEntriesByType('resource').some(e => e.name.includes(name)))`)
-		// The page has begun these imports, and this waits for their end.
-		p.Eval(`Promise.all([...'watch cluster schedule labs'.split(' ').map(view => view + '/view.js'), 'settings/dialog.js']
-			.map(name => import(new URL(name, location)))).then(() => {})`, nil)
+			performance.getEntriesByType('resource').some(e => e.name.includes('simulator.bin'))`)
+		for _, view := range []string{"watch", "cluster", "schedule", "labs"} {
+			visit(p, "view="+view)
+			p.Wait("document.querySelector('#view > ." + view + "')")
+		}
 		offline.Store(true)
 
 		openExperiment(p, "command=run&protocol=2pl,occ&clients=2,4&"+briefRuns, "2,4")
@@ -40,9 +41,6 @@ func TestMainJobsOffline(t *testing.T) {
 
 		visit(p, withDigest(t, "protocol=si,ssi&"+briefRuns))
 		p.Wait(shows(".provenance", reproduced))
-		p.Click("#settings")
-		p.Wait("document.querySelector('#setting-ops')")
-		p.Press("Escape")
 
 		visit(p, "view=cluster&scenario=minority")
 		p.Wait(shows(".answer", "is cut off"))
@@ -94,7 +92,7 @@ func TestEditorOnABadNetwork(t *testing.T) {
 
 	m.override(library, nil)
 	p.Click(".status.failed button")
-	p.Wait(testEnded + " && " + shows(".verdict", "No failure in"))
+	p.Wait(shows(".verdict", "No failure in"))
 }
 
 func TestSimulatorWithoutHeaders(t *testing.T) {

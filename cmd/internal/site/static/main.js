@@ -4,7 +4,7 @@ import {checkpoint, currentLink, record} from './lib/address.js'
 import {catalog} from './lib/catalog.js'
 import {h, render} from './lib/dom.js'
 import {followEdits} from './lib/edits.js'
-import {cannotLoad, fetchText, inTime} from './lib/fetch.js'
+import {cannotLoad, inTime} from './lib/fetch.js'
 import {Link} from './lib/link.js'
 import {sharedModule} from './lib/module.js'
 import {loadStart} from './lib/start.js'
@@ -75,7 +75,8 @@ async function route() {
 		const {view, root} = await loading
 		if (superseded()) return
 		show(root, view)
-		if (!catalog.nativeHost) preload(name)
+		// The network may have gone by the first run, which reports any error. The editor has a simulator of its own.
+		if (!catalog.nativeHost && name !== 'protocol') sharedModule.load().catch(() => {})
 		if (links.get(name) === String(link)) return
 		remember(name, link)
 		view.open(link)
@@ -89,21 +90,6 @@ async function load(name) {
 	const [{createView}, start] = await Promise.all([inTime(`${name}/view.js`, modules[name]()), loadStart(name)])
 	const root = Object.assign(document.createElement('div'), {className: name})
 	return {root, view: createView(root, start, routerOf(name))}
-}
-
-/**
- * Downloads the rest of the static site, so that the page keeps working if the network goes or the site is replaced.
- * A view that needs a file which has failed here asks for it again, and reports any error.
- * @param {string} shown the name of the view on the screen
- */
-async function preload(shown) {
-	const simulator = shown === 'protocol' ? undefined : sharedModule.load() // The editor has a simulator of its own.
-	// A browser remembers a failed import, so none is attempted on a network that has just failed.
-	const views = Promise.all([...Object.keys(modules), 'settings'].map(name => fetchText(`${name}/start.json`)))
-		.then(() => Promise.all([
-			...Object.values(modules).map(importView => importView()), import('./settings/settings.js'), import('./settings/dialog.js'),
-		]))
-	await Promise.allSettled([simulator, views])
 }
 
 /**
