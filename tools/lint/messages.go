@@ -29,7 +29,7 @@ var commandLineText = zone{
 	"course/request.go", "course/solve.go", "course/solvesql.go",
 	"course/render/diagrams.go", "course/render/render.go", "course/render/sessions.go",
 	// These document flags, metrics and columns for the command line's help.
-	"internal/base/names/synonyms.go", "reports/result/fields.go", "reports/result/metrics.go",
+	"reports/result/fields.go", "reports/result/metrics.go",
 	// These concern files that the web UI cannot read or write.
 	"internal/base/note/decode.go", "sim/pool/pool.go", "sim/pool/store", "workloads/ycsbfile.go", "workloads/ycsbignored.go",
 }

@@ -33,7 +33,7 @@ func withOtherProblems(c *cobra.Command, line commandLine, err error) error {
 		}
 	}
 	// The command may have added context to the same error.
-	same := slices.IndexFunc(all, func(problem error) bool { return strings.Contains(err.Error(), problem.Error()) })
+	same := slices.IndexFunc(all, func(problem error) bool { return repeats(err, problem) })
 	switch {
 	case errors.As(causeOf(err), new(unknownFlag)): // It is in the list, with its hints.
 	case same >= 0:
@@ -50,6 +50,16 @@ func withOtherProblems(c *cobra.Command, line commandLine, err error) error {
 	default:
 		return all
 	}
+}
+
+// repeats reports whether err, or an error that it wraps, says the same as problem.
+func repeats(err, problem error) bool {
+	for ; err != nil; err = errors.Unwrap(causeOf(err)) {
+		if err.Error() == problem.Error() {
+			return true
+		}
+	}
+	return false
 }
 
 // isShorthand reports whether an argument is a flag with one hyphen, which a commandLine has among its words.
