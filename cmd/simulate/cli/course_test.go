@@ -27,9 +27,9 @@ func TestCourseTables(t *testing.T) {
 			t.Errorf("wider than 80 columns: %s", line)
 		}
 	}
-	rows := regexp.MustCompile(`(?m)^(Serial|Locking [AB]|OCC|OCC-P|MVCC)  .* ~?([\d,.]+) +~?([\d,.]+)$`).FindAllStringSubmatch(out, -1)
+	rows := regexp.MustCompile(`(?m)^(Serial|Locking [AB]|OCC|OCC-P|MVCC) +(?:tied |best )?~?([\d,.]+) +(?:tied |best )?~?([\d,.]+)$`).FindAllStringSubmatch(out, -1)
 	names := []string{"Serial", "Locking A", "Locking B", "OCC", "OCC-P", "MVCC"}
-	if len(rows) != 2*len(names) || !strings.Contains(out, "\ntest low-contention-read-write-5\nname ") {
+	if len(rows) != 2*len(names) || !strings.Contains(out, "\ntest low-contention-read-write-5\nprotocol ") {
 		t.Fatalf("want two tables of six rows:\n%s", out)
 	}
 	report, _ := os.ReadFile("r.html")

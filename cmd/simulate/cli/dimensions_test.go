@@ -165,7 +165,7 @@ func TestAblation(t *testing.T) {
 		"rows: [Base = 2pl commit=two-phase write-path=immediate, +Pipe = 2pl commit=two-phase write-path=buffered, +Parallel = 2pl commit=parallel write-path=buffered]"
 	for _, text := range []string{selected, rows} {
 		summary, _ := figuresOf(t, text, "")
-		if !regexp.MustCompile(`\nBase .* 2,400\n\+Pipe .* 4,800\n\+Parallel .* 9,600\n`).MatchString(summary) {
+		if !regexp.MustCompile(`\nBase +2,400/s .*\n\+Pipe +4,800/s .*\n\+Parallel +9,600/s .*\n`).MatchString(summary) {
 			t.Errorf("got the summary\n%s", summary)
 		}
 		if got := textsIn(t, "f/throughput.svg"); !strings.Contains(got, "Base|2,400|+Pipe|4,800|+Parallel|9,600") {
@@ -183,7 +183,7 @@ func TestAblation(t *testing.T) {
 	if long, _, _ := command(linear, stored, "report", "-", "--format", "csv"); !regexp.MustCompile(`difference,all,throughput,2400,.*'\+Pipe,2,\n`).MatchString(long) {
 		t.Errorf("want the difference from the first row in\n%s", long)
 	}
-	if ratios, _, _ := command(linear, stored, "report", "-", "--relative-to", "+Pipe"); !regexp.MustCompile(`\nBase .* 0.500×.*\n\+Pipe .* 1.00×\n`).MatchString(ratios) {
+	if ratios, _, _ := command(linear, stored, "report", "-", "--relative-to", "+Pipe"); !regexp.MustCompile(`\nBase .* 0.500×.*\n\+Pipe .* 1.00× `).MatchString(ratios) {
 		t.Errorf("got the ratios\n%s", ratios)
 	}
 }

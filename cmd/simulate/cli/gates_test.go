@@ -20,7 +20,7 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		code       int
 		words      []string
 	}{
-		{lifo, "starved<1%", exitFailed, []string{"Shut out: 2pl never serves 90 of its 100 clients", "newer ones go first", "0.2% 90", "2pl: 90 of 100 clients shut out"}},
+		{lifo, "starved<1%", exitFailed, []string{"Shut out: 2pl never serves 90 of its 100 clients", "newer ones go first", "0.2% 90", "2pl: 0.2%, but that is too low: 90 of 100 clients shut out"}},
 		{lifo, "late<1%", exitFailed, nil},
 		{lifo, "shut_out=0", exitFailed, nil},
 		{lifo, "throughput>1000", exitInconclusive, []string{"not valid: shut out"}},

@@ -43,11 +43,11 @@ that replays it. What a file prints is shown only with --only.
 If your protocol passes, and has no declaration for reads or writes, the test
 is repeated to find those with which it passes too.
 
-With --assignment, the protocol must also do what a lecturer requires. A class is
-the export of Canvas or Moodle, or a folder with a file, a directory or an
+With --assignment, the protocol must also do what a lecturer requires. A class
+is the export of Canvas or Moodle, or a folder with a file, a directory or an
 archive for each student. It gets a table of grades, and an export also gets a
-file to import.
-Each submission is confined to its own files, which needs Linux 5.13 or later.
+file to import. Each submission is confined to its own files, which needs Linux
+5.13 or later.
 
 The exit code is 1 if a property fails or the code does not load, and 2 if a
 test cannot be run. A skipped property fails only if an assignment requires it.`,

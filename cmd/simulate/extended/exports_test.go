@@ -97,7 +97,7 @@ func gradeExports(t *testing.T, students int) {
 			t.Setenv("TMPDIR", filepath.Join(p.dir, "tmp"))
 			command := "test --assignment hw3.yaml --schedules 1 --gradebook book.csv --out grades "
 			p.run(2, words(command+"submissions.zip"), fmt.Sprintf("%d of %d submissions passed", count["20"], students),
- fmt.Sprintf("%d submissions could not be graded", count[""]), "import.csv to "+platform)
+				fmt.Sprintf("%d submissions could not be graded", count[""]), "import.csv to "+platform)
 
 			imported := p.text("grades/import.csv")
 			rows, err := csv.NewReader(strings.NewReader(imported)).ReadAll()
