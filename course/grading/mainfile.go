@@ -16,7 +16,9 @@ var errNoProtocol = errors.New("it has no .py, .java or .cpp file of its own")
 var (
 	// copyNumber matches what browsers and file managers add to the second file of a name.
 	copyNumber = lazyregexp.New(`(?i)(?: ?\(\d+\)|-\d{1,2}|(?: -)? copy(?: \d+)?)(\.\w+)$`)
-	testName   = lazyregexp.New(`^[Tt]ests?(?:$|[^a-z])|(?:[^a-z]t|T)ests?$`)
+	// classHeading matches the name of a class, and that of its base class.
+	classHeading = lazyregexp.New(`\b(?:class|struct) (\w+)\s*(?:\(|extends |: ?(?:public )?)(?:\w+\.)?(\w+)`)
+	testName     = lazyregexp.New(`^[Tt]ests?(?:$|[^a-z])|(?:[^a-z]t|T)ests?$`)
 )
 
 func originalName(path string) string {
@@ -47,6 +49,9 @@ func mainFile(root string, files []string) (string, error) {
 		return slices.ContainsFunc(controllers, func(controller string) bool { return path == controller || words[stem(controller)] })
 	})
 	prefer(func(path string) bool { return !testName().MatchString(stem(path)) })
+	prefer(func(path string) bool {
+		return slices.ContainsFunc(candidates, func(base string) bool { return base != path && derives(path, base) })
+	})
 	if len(candidates) == 0 {
 		return "", errNoProtocol
 	}
@@ -56,6 +61,13 @@ func mainFile(root string, files []string) (string, error) {
 			len(candidates), printable(within(root, first)), printable(within(root, candidates[i+1])))
 	}
 	return first, nil
+}
+
+// derives reports whether a file has a subclass of a class of the file base, and names that file.
+func derives(path, base string) bool {
+	return wordsOf(path)[stem(base)] && slices.ContainsFunc(classHeading().FindAllStringSubmatch(textOf(path), -1), func(own []string) bool {
+		return slices.ContainsFunc(classHeading().FindAllStringSubmatch(textOf(base), -1), func(other []string) bool { return own[2] == other[1] })
+	})
 }
 
 // isCopy reports whether two protocols have the same text, and so have the files that they use.

@@ -100,6 +100,7 @@ func TestWhatIsGraded(t *testing.T) {
 		{"hw/a.py", []string{"hw.tar.gz", packed.TarGz("a.py", own+"# older"), "hw/a.py", own}},
 		{"a.py", []string{"hw.zip", packed.Zip("a.py", own), "a.py", own}},
 		{"a.py", []string{"report.rar", "Rar!", "a.py", own}},
+		{"locks.py", []string{"helper.py", "class Base(Controller)", "locks.py", "import helper\nclass Locks(helper.Base)"}},
 		{"!2 candidates", []string{"protocol.py", own, "protocol (1).py", own + "#"}},
 		{"!2 candidates", []string{"1/a.py", own + "import b", "1/b.py", "", "2/a.py", own + "import b", "2/b.py", "#"}},
 		{"!hw.rar cannot be unpacked: its format", []string{"hw.rar", "Rar!", "protocol.py", starter}},
