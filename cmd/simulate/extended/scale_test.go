@@ -50,6 +50,8 @@ func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
 		{"deep detector", "detector", "larger-schedules", "and 30 more", []string{"not in seen:", "not in seen and len(path) < 32:"}},
 		{"forgotten stamps", "optimistic", "fuzz", "violated its isolation", counting("1", "        if len(self.stamp) > 512: self.stamp.clear()")},
 		{"forgotten scans", "optimistic", "fuzz", "violated its isolation", counting("1", "        if self.n % 2000 == 0: self.ranges.clear()")},
+		{"swept stamps", "optimistic", "random-runs", "twice pause for 4200 others", counting("1", "        if self.n % 4096 == 0: self.stamp.clear()")},
+		{"bounded lock table", "cautious", "random-runs", "twice pause for 3 others", []string{atAccess, atAccess + "        if len(self.locks) > 1024: return GRANTED\n"}},
 		{"leaked slots", "optimistic", "fuzz", "no request completed", append(counting("committed and not tx.writes", ""),
 			atAccess, atAccess+"        if self.n >= 1400: return abort('no-wait')\n")},
 		{"writer waits for itself", "fifo_timeout", "wakeups", "waits for 50ms until a timer", []string{"                break", "                return not exclusive"}},

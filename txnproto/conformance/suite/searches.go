@@ -45,6 +45,7 @@ func (x explorer) checks() (all []check) {
 	add(propertyWakeups, "cancelled waiter", stable.wakeups)
 	add(propertyStarvation, "oldest request", func() error { return oldestSurvives(x.p) })
 	add(propertyRandom, "long random schedules", func() error { return alone.random(mockhost.Long, x.share(100)) })
+	add(propertyRandom, "long-lived transactions", stable.longLived)
 	add(propertyRandom, "long run on hot rows", func() error { return alone.random(mockhost.HotRows, x.search.Schedules/4000) })
 	if x.freedoms.Steps.Has(mockhost.StepLeader) {
 		add(propertyRecovery, "leader changes", x.demanding(alone.demands).recovery)
