@@ -54,9 +54,9 @@ func TestDeadlineSweeps(t *testing.T) {
 	}
 }
 
-func TestOpenLoopWithFaultsIsDrawnOverTime(t *testing.T) {
+func TestARunWithFaultsIsDrawnOverTime(t *testing.T) {
 	const surge = "rate: 100\nfault: surge=3:clients@2s+1s\n"
-	for file, want := range map[string]bool{surge: true, surge + "figures: aborts": false, "rate: 100": false, "fault: crash:n1@2s": false} {
+	for file, want := range map[string]bool{surge: true, surge + "figures: aborts": false, "rate: 100": false, "fault: crash:n1@2s": true} {
 		s := New()
 		if err := s.Load("s.yaml", []byte(file)); err != nil || slices.Contains(s.Figures(), "over-time") != want {
 			t.Errorf("%q has the figures %v, %v", file, s.Figures(), err)
