@@ -130,7 +130,7 @@ func runPage(t *testing.T, page, text string, examples []consoleExample) {
 		}
 	}
 	expectPage(t, page, updated.String()+text[copied:])
-	pictures, _ := filepath.Glob(dir + "/docs/images/*")
+	pictures, _ := filepath.Glob(dir + "/docs/images/[^.]*") // The hidden file has their checksums.
 	for _, path := range pictures {
 		drawn, err := os.ReadFile(path)
 		if err != nil {

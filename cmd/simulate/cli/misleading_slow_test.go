@@ -40,10 +40,10 @@ func TestAnswersPreventWrongConclusions(t *testing.T) {
 			"tune --replication quorum --protocol to --distribution zipfian --ops 4 --vary mpl=8 --budget 40 --requests 1000 --minimize abort_ratio",
 			`improved.*The throughput worsens from`, `may be better`,
 		},
-		{zipfian + "--protocol si,2pl --clients 16 --relative-to 2pl --requests 2000", `2pl 1\.00× weaker than serializable si `, `best`},
+		{zipfian + "--protocol si,2pl --clients 16 --relative-to 2pl --requests 2000", `2pl \S+ \S+ 1\.00× .* weaker than serializable si `, `best`},
 		{
 			zipfian + "--protocol 2pl,to --rate 900 --relative-to 2pl --metric p99 --requests 3000 --seed 1..2",
-			`2pl unstable to –`, `×`,
+			`to \S+ ms \S+ – .* 2pl \S+ ms – unstable`, `×`,
 		},
 		{zipfian + "--protocol 2pl --clients peak --subject-to 'p99 < 50ms'", `limited by 2pl .* plateau`, `condition`},
 		{zipfian + "--protocol 2pl,to --metric abort_ratio --requests 2000", `\d% ±[\d.]+ pp`, `% ±[\d.]+%`},
