@@ -56,6 +56,7 @@ var notState = strings.Join([]string{
 	".provenance, .facts > span",           // They say whether the link that was opened had the digest of the results.
 	".cluster .status.failed, .inspection", // They are about an action that changed nothing.
 	".schedule .result.stale",              // It is that of an earlier text.
+	".schedule:has(.problem) .params",      // So are their fields, whose values are in the address.
 }, ", ")
 
 const isIdle = `document.querySelector('.manual, #view > div main') && !document.querySelector('.running, .protocol [data-state=idle]')`

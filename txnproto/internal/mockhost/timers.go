@@ -52,7 +52,7 @@ func (s *Shard) answered(b *branch, entry int) {
 
 // checkAnswer sets timerFault if an answer shows a false timeout or a lost wakeup.
 func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
-	if e.failure != nil || e.timerFault != nil {
+	if e.failure != nil || e.timerFault != nil || e.given.Delays {
 		return
 	}
 	v := e.callLog[entry].answer
@@ -71,7 +71,7 @@ func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
 	case !byTimer:
 	case !b.wait && e.Open() == 1:
 		fault(ErrFalseTimeout, "is aborted by a timer, but runs alone", ": cancel a timer when its wait ends")
-	case b.wait && !e.given.Delays && !awaitsClock && !e.isOpposed(s, b, v.IsGranted()):
+	case b.wait && !awaitsClock && !e.isOpposed(s, b, v.IsGranted()):
 		fault(ErrLostWakeup, fmt.Sprintf("waits for %s until a timer expires, although nothing blocks it", units.Duration(quiet.Round(minTimeout))), e.adviceOnDelays())
 	}
 }
@@ -106,7 +106,8 @@ func (e *Execution) isOpposed(s *Shard, waiter *branch, granted bool) bool {
 	meetsHolder := func(b *branch) bool {
 		return slices.ContainsFunc(rivals, func(other *branch) bool {
 			isNamed := slices.Contains(b.blockers, other.tx.ID)
-			return other != b && slices.ContainsFunc(other.granted, func(c claim) bool { return isNamed || conflicts(c, b.claim()) })
+			holdsPart := isNamed && other.wait && !onlyConcernsItsRow(other.claim().kind, other.claim().key) // as a scan that waits halfway
+			return other != b && (holdsPart || slices.ContainsFunc(other.granted, func(c claim) bool { return isNamed || conflicts(c, b.claim()) }))
 		})
 	}
 	return meetsHolder(waiter) || slices.ContainsFunc(rivals, func(other *branch) bool {

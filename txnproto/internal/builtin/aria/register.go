@@ -27,7 +27,10 @@ func init() {
 			Min: float64(time.Microsecond), Max: float64(10 * time.Second),
 			Help: "how long a batch waits for a slow transaction, which then moves to the next batch; with fallback, the remaining reruns abort if none ends for this long",
 		}},
-		Adapt:          func(p *txnproto.Protocol, params txnproto.Params) { p.AwaitsRetries = params.Bool("fallback") },
+		Adapt: func(p *txnproto.Protocol, params txnproto.Params) {
+			p.AwaitsRetries = params.Bool("fallback")
+			p.Polls = p.AwaitsRetries // Only a timer tells that a rerun will not come.
+		},
 		Defaults:       map[string]string{"logic": "node"},
 		Agree:          mergeDependencies,
 		TellReadOnly:   true,
