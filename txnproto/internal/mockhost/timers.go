@@ -52,7 +52,7 @@ func (s *Shard) answered(b *branch, entry int) {
 
 // checkAnswer sets timerFault if an answer shows a false timeout or a lost wakeup.
 func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
-	if e.failure != nil || e.timerFault != nil || e.given.Delays {
+	if e.failure != nil || e.timerFault != nil {
 		return
 	}
 	v := e.callLog[entry].answer
@@ -66,6 +66,7 @@ func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
 		e.timerFault = fmt.Errorf("%w: %v %s%s", class, b.tx.ID, why, advice)
 	}
 	switch {
+	case e.given.Delays && quiet > maxHandoff:
 	case timesOut && !e.hasWaitedFor(b):
 		fault(ErrFalseTimeout, "times out, but has not been waiting", ": cancel a timer when its wait ends, or give another reason, such as no-wait")
 	case !byTimer:
