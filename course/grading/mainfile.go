@@ -65,9 +65,14 @@ func mainFile(root string, files []string) (string, error) {
 
 // derives reports whether a file has a subclass of a class of the file base, and names that file.
 func derives(path, base string) bool {
-	return wordsOf(path)[stem(base)] && slices.ContainsFunc(classHeading().FindAllStringSubmatch(textOf(path), -1), func(own []string) bool {
-		return slices.ContainsFunc(classHeading().FindAllStringSubmatch(textOf(base), -1), func(other []string) bool { return own[2] == other[1] })
-	})
+	if !wordsOf(path)[stem(base)] {
+		return false
+	}
+	declared := map[string]bool{}
+	for _, heading := range classHeading().FindAllStringSubmatch(textOf(base), -1) {
+		declared[heading[1]] = true
+	}
+	return slices.ContainsFunc(classHeading().FindAllStringSubmatch(textOf(path), -1), func(heading []string) bool { return declared[heading[2]] })
 }
 
 // isCopy reports whether two protocols have the same text, and so have the files that they use.

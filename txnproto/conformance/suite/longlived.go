@@ -13,7 +13,7 @@ import (
 const wideKeys = 1100
 
 // longLived has the anomalies of the textbooks pause twice for thousands of unrelated transactions. A periodic clean-up, or a bounded
-// table, that drops what an open transaction needs then fails with certainty. In a random run it would need luck.
+// table, that drops what an open transaction needs within a pause then always fails. A random run finds it only by chance.
 func (x explorer) longLived() error {
 	x.terse = true // A failure needs its length.
 	for _, fillers := range []int{3, min(x.search.Schedules*21/20, 20_000)} {
