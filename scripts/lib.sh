@@ -92,3 +92,19 @@ need() {
 }
 
 need_wine() { need wine wine64 binutils-mingw-w64-x86-64; }
+
+# need_pythons puts the oldest and the newest supported Python on the PATH, as python3.9 and python3.14. Debian has only one
+# version, so micromamba installs those that are missing, in the user's cache directory. Without it, their tests are skipped.
+need_pythons() {
+	local version cache=${XDG_CACHE_HOME:-$HOME/.cache}/interleave
+	mkdir -p "$cache/pythons"
+	PATH=$cache/pythons:$PATH
+	for version in 3.9 3.14; do
+		if "python$version" -c '' 2>/dev/null || ! installed micromamba; then continue; fi
+		rm -rf "$cache/python-$version"
+		if micromamba create --yes --quiet --prefix "$cache/python-$version" --channel conda-forge "python=$version"; then
+			ln -sf "$cache/python-$version/bin/python$version" "$cache/pythons/"
+			hash -r
+		fi
+	done
+}

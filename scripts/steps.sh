@@ -103,11 +103,15 @@ suite() {
 step_slow() {
 	tests_need chromium chromium-driver firefox-esr iproute2 python3 default-jdk-headless g++
 	if installed npm; then scripts/check-js --install || true; fi # for the accessibility audits
+	need_pythons
 	suite slow
 }
 
 # The experiments behind the manual's figures, and the largest samples.
-step_long() { suite long; }
+step_long() {
+	need_pythons
+	suite long
+}
 
 # The race detector needs cgo. By default, it makes every process sleep for a second before it exits.
 step_race() {

@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/platform"
 )
 
 // Python 3.9 refuses each of tooNew, and runs each of portable.
@@ -29,10 +31,7 @@ var (
 )
 
 // accepts reports whether a script succeeds with the code as its argument.
-func accepts(t *testing.T, python, script, code string) (bool, string) {
-	if _, err := exec.LookPath(python); err != nil {
-		t.Skip(err)
-	}
+func accepts(python, script, code string) (bool, string) {
 	c := exec.Command(python, "-B", "-c", script, code)
 	c.Dir = "lib"
 	said, err := c.CombinedOutput()
@@ -42,15 +41,16 @@ func accepts(t *testing.T, python, script, code string) (bool, string) {
 func TestEditorAcceptsWhatTheOldestPythonRuns(t *testing.T) {
 	const check = "import sys, interleave_portable as p; p.check('mine.py', sys.argv[1])"
 	const run = "import sys, interleave_loader as l; exec(l.compile_own(sys.argv[1].encode(), 'mine.py'))"
-	for python, script := range map[string]string{"python3.9": run, "python3": check, "python3.14": check} {
-		t.Run(python, func(t *testing.T) {
+	for command, script := range map[string]string{"python3.9": run, "python3": check, "python3.14": check} {
+		t.Run(command, func(t *testing.T) {
+			python := platform.Python(t, command)
 			for _, code := range tooNew {
-				if ok, said := accepts(t, python, script, code); ok || !strings.Contains(said, `"mine.py", line`) {
+				if ok, said := accepts(python, script, code); ok || !strings.Contains(said, `"mine.py", line`) {
 					t.Errorf("%s\nis not refused with its line: %s", code, said)
 				}
 			}
 			for _, code := range portable {
-				if ok, said := accepts(t, python, script, code); !ok {
+				if ok, said := accepts(python, script, code); !ok {
 					t.Errorf("%s\nis refused: %s", code, said)
 				}
 			}

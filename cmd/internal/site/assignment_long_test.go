@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/platform"
 	"interleave/txnproto/external"
 )
 
@@ -128,10 +129,7 @@ func TestAssignmentFromItsLinkToItsGrade(t *testing.T) {
 }
 
 func gradeWith(t *testing.T, simulate, python, assignment, code string) string {
-	interpreter, err := exec.LookPath(python)
-	if err != nil {
-		t.Skip(err)
-	}
+	interpreter := platform.Python(t, python)
 	c := exec.Command(simulate, "test", "--assignment", "a.yaml", "./mine.py", "--format", "gradescope")
 	c.Dir = t.TempDir()
 	c.Env = append(c.Environ(), "PATH="+c.Dir+":"+os.Getenv("PATH"))

@@ -5,21 +5,19 @@ package webprotocol
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/platform"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/calltrace"
 	"interleave/txnproto/external"
 )
 
 func TestReplayOpensAtTheContradiction(t *testing.T) {
-	if _, err := exec.LookPath("python3"); err != nil {
-		t.Skip(err)
-	}
+	platform.Python(t, "python3")
 	optimistic, err := os.ReadFile("../../../examples/python/optimistic.py")
 	if err != nil {
 		t.Fatal(err)
