@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,6 +58,8 @@ func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
 		{"writer waits for itself", "fifo_timeout", "wakeups", "waits for 50ms until a timer", []string{"                break", "                return not exclusive"}},
 		{"abort wakes nobody", "timeout", "wakeups", "waits for 2s until a timer", []string{"        for other, (key", "        if committed:\n          for other, (key"}},
 		{"one reader wakes", "fifo_timeout", "wakeups", "T3 still waits", []string{"self.wake(o)", "self.wake(o); break"}},
+		{"shared read for update", "fifo_timeout", "no-false-conflicts", "is aborted by a timer, but", slices.Repeat([]string{"op.exclusive", "op.writes"}, 4)},
+		{"holder queues again", "fifo_timeout", "no-false-conflicts", "is aborted by a timer, but", []string{"if tx in held:", "if False:"}},
 		{"timer outlives its wait", "fifo_timeout", "larger-schedules", "false timeout", keepsTimer},
 		{"the same with another reason", "fifo_timeout", "larger-schedules", "runs alone", append(keepsTimer, "lock-timeout", "no-wait")},
 		{"timeout at once", "cautious", "larger-schedules", "false timeout", []string{"no-wait", "lock-timeout"}},

@@ -15,7 +15,10 @@ var (
 	ErrNeedlessDeadlock = errors.New("needless deadlock")
 )
 
-// CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits, of which a member can hold a lock.
+const adviceOnOrder = "does a request wait for a lock that it holds already, or is the lock of a read for update shared?"
+
+// CheckDeadlocks requires that each victim of a deadlock was on a cycle of waits, of which a member can hold a lock. Transactions
+// that lock in the order of keys must not deadlock, whether a detector or a timer ends their waits.
 //
 // It errs only towards the protocol. A distributed detector sees stale waits, so an edge counts for ever. A controller
 // need not name all blockers, and names none if it aborts the requester, so a request that is not granted at once also has
@@ -23,7 +26,7 @@ var (
 func (e *Execution) CheckDeadlocks() error {
 	d := e.Driver
 	isVictim := func(c loggedCall) bool { return c.answer == txnproto.Abort(txnproto.Deadlock) }
-	if !slices.ContainsFunc(d.callLog, isVictim) {
+	if !slices.ContainsFunc(d.callLog, isVictim) && e.standstills == nil {
 		return nil
 	}
 	g := waitsFor{edges: map[txnproto.TxnID][]txnproto.TxnID{}, requests: map[txnproto.TxnID]*requests{}, coarse: e.given.Coarse}
@@ -31,24 +34,26 @@ func (e *Execution) CheckDeadlocks() error {
 	requiresOrder := e.Demands.Disjoint && len(d.Shards) == 1
 	for i, c := range d.callLog {
 		g.apply(c)
-		if !isVictim(c) {
-			continue
-		}
 		var flaw, advice string
-		class := ErrNeedlessDeadlock
+		class, cause := ErrNeedlessDeadlock, "for a deadlock"
 		switch {
+		case !isVictim(c):
+			if !requiresOrder || !slices.Contains(e.standstills, i) || g.hasUnorderedWaiter() {
+				continue
+			}
+			cause, flaw, advice = "by a timer", "waits only for other waiters, which all lock in the order of keys", adviceOnOrder
 		case !g.leads(c.txn, c.txn):
 			class = ErrFalseDeadlock
 			flaw, advice = "is on no cycle of waits", "correct the detector, or give another reason, such as no-wait"
 		case !g.cycleHas(c.txn, func(r *requests) bool { return r.several || r.unordered }):
 			flaw, advice = "is on a cycle whose members hold nothing", "does a request wait for those that are queued behind it?"
 		case requiresOrder && !g.cycleHas(c.txn, func(r *requests) bool { return r.unordered }):
-			flaw, advice = "is on a cycle whose members lock in the order of keys", "does a request wait for a lock that it holds already?"
+			flaw, advice = "is on a cycle whose members lock in the order of keys", adviceOnOrder
 		default:
 			continue
 		}
 		d.blame(i, "%v %s", c.txn, flaw)
-		err := fmt.Errorf("%w: %v is aborted for a deadlock, but %s: %s", class, c.txn, flaw, advice)
+		err := fmt.Errorf("%w: %v is aborted %s, but %s: %s", class, c.txn, cause, flaw, advice)
 		return d.withCalls(err, append(g.edges[c.txn], c.txn)...)
 	}
 	return nil
@@ -72,18 +77,25 @@ type waitsFor struct {
 type requests struct {
 	highest loggedCall // the first request for its highest key
 	several bool
-	// unordered is set unless all are reads and blind writes of rows, in the order of their keys and without an upgrade.
+	// unordered is set unless all are reads, reads for update and blind writes of rows, in the order of their keys and without an upgrade.
 	unordered bool
 }
 
+// orderedOps need only one lock, which a write after a read for update holds already.
+var orderedOps = []txnproto.OpKind{txnproto.Read, txnproto.Write, txnproto.ReadForUpdate}
+
+func (g *waitsFor) hasUnorderedWaiter() bool {
+	return slices.ContainsFunc(g.waiting, func(c loggedCall) bool { return g.requests[c.txn].unordered })
+}
+
 func (g *waitsFor) noteRequest(c loggedCall) {
-	isPlain := c.kind == callAccess && !isAbsent(c.key) && (c.op == txnproto.Read || c.op == txnproto.Write) && !g.coarse
+	isPlain := c.kind == callAccess && !isAbsent(c.key) && slices.Contains(orderedOps, c.op) && !g.coarse
 	r := g.requests[c.txn]
 	if r == nil {
 		g.requests[c.txn] = &requests{highest: c, unordered: !isPlain}
 		return
 	}
-	upgrades := c.key == r.highest.key && c.op == txnproto.Write && r.highest.op == txnproto.Read
+	upgrades := c.key == r.highest.key && c.op != txnproto.Read && r.highest.op == txnproto.Read
 	r.several, r.unordered = true, r.unordered || !isPlain || upgrades || c.key < r.highest.key
 	if c.key > r.highest.key {
 		r.highest = c

@@ -27,7 +27,9 @@ type Execution struct {
 	failure  error // it ends the execution
 	// timerFault is a failure that was found within a call, and ends the execution after the step.
 	timerFault error
-	watched    []*transaction // those that are unopposed, and not over
+	// standstills has the entries of the log in which a timer aborts a transaction while all others wait too.
+	standstills []int
+	watched     []*transaction // those that are unopposed, and not over
 
 	stepTime time.Duration
 
@@ -113,8 +115,12 @@ func (e *Execution) start() {
 	}
 	e.pass(0) // The messages of the constructors must not be overtaken.
 	e.stepped = true
-	if (e.Demands.Alone || e.Demands.Wakeups) && !e.Protocol.Sequenced { // A sequencer makes every transaction wait for its epoch.
+	switch {
+	case e.Protocol.Sequenced: // A sequencer makes every transaction wait for its epoch.
+	case e.Demands.Alone || e.Demands.Wakeups:
 		e.onAnswer = e.checkAnswer
+	case e.Demands.Disjoint:
+		e.onAnswer = e.noteStandstill
 	}
 	e.Demands.Disjoint = e.Demands.Disjoint && !e.given.Coarse
 }

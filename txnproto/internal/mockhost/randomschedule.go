@@ -146,8 +146,14 @@ func (d *drawing) ordered(txns int) Schedule {
 	s := Schedule{Shards: 1}
 	for txn := 1; txn <= txns; txn++ {
 		for k := txnproto.Key(d.below(3)); k < 3; k += txnproto.Key(1 + d.below(2)) {
-			step := Step{Txn: txn, Op: txnproto.Op{Kind: pick(d.Stream, rowOps[:2]...), Key: k}}
-			s.Steps = append(s.Steps, slices.Repeat([]Step{step}, 1+d.below(2))...)
+			step := Step{Txn: txn, Op: txnproto.Op{Kind: pick(d.Stream, orderedOps...), Key: k}}
+			s.Steps = append(s.Steps, step)
+			if step.Op.Kind == txnproto.ReadForUpdate {
+				step.Op.Kind = txnproto.Write
+				s.Steps = append(s.Steps, step)
+			} else if d.oneIn(2) {
+				s.Steps = append(s.Steps, step)
+			}
 		}
 	}
 	return s

@@ -55,6 +55,7 @@ func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
 	if e.failure != nil || e.timerFault != nil {
 		return
 	}
+	e.noteStandstill(s, b, entry)
 	v := e.callLog[entry].answer
 	quiet := e.Loop.Now().Sub(e.changedAt)
 	byTimer := quiet > maxHandoff && len(e.held) == 0
@@ -74,6 +75,18 @@ func (e *Execution) checkAnswer(s *Shard, b *branch, entry int) {
 		fault(ErrFalseTimeout, "is aborted by a timer, but runs alone", ": cancel a timer when its wait ends")
 	case b.wait && !awaitsClock && !e.isOpposed(s, b, v.IsGranted()):
 		fault(ErrLostWakeup, fmt.Sprintf("waits for %s until a timer expires, although nothing blocks it", units.Duration(quiet.Round(minTimeout))), e.adviceOnDelays())
+	}
+}
+
+// noteStandstill records that a timer has aborted b while all branches on its shard were waiting. CheckDeadlocks judges that.
+func (e *Execution) noteStandstill(s *Shard, b *branch, entry int) {
+	byTimer := e.Loop.Now().Sub(e.changedAt) > maxHandoff && len(e.held) == 0
+	if !byTimer || e.given.Delays || !b.wait || e.callLog[entry].answer.IsGranted() {
+		return
+	}
+	canProceed := func(other *branch) bool { return other != nil && other != b && (!other.wait || other.resolved) }
+	if !slices.ContainsFunc(s.slots, canProceed) && e.isOpposed(s, b, false) {
+		e.standstills = append(e.standstills, entry)
 	}
 }
 
