@@ -111,13 +111,13 @@ func (s *Sheet) WriteCSV(w io.Writer) error {
 
 // Gradescope is the file results.json of an autograder; see https://gradescope-autograders.readthedocs.io/en/latest/specs/.
 type Gradescope struct {
-	Score  float64 `json:"score"` // It overrides the sum of the tests, which are rounded.
-	Output string  `json:"output"`
+	Score  *float64 `json:"score,omitempty"` // It overrides the sum of the tests, which are rounded.
+	Output string   `json:"output"`
 	// The formats are all "text". The default of OutputFormat would render a student's message as HTML.
 	OutputFormat     string             `json:"output_format"`
 	TestOutputFormat string             `json:"test_output_format"`
 	TestNameFormat   string             `json:"test_name_format"`
-	Tests            []gradescopeTest   `json:"tests"`
+	Tests            []gradescopeTest   `json:"tests,omitzero"`
 	Leaderboard      []gradescopeColumn `json:"leaderboard,omitempty"`
 }
 
@@ -135,20 +135,20 @@ type gradescopeColumn struct {
 	Order string  `json:"order"`
 }
 
-func newGradescope(score float64, output string) Gradescope {
-	return Gradescope{
-		Score: score, Output: strings.TrimSpace(plain(output)), OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text", Tests: []gradescopeTest{},
-	}
+func newGradescope(output string) Gradescope {
+	return Gradescope{Output: strings.TrimSpace(plain(output)), OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text"}
 }
 
-// NotGradedOnGradescope has the score 0, because the format requires one.
+// NotGradedOnGradescope has neither a score nor tests, one of which a valid result needs. Gradescope takes the lack of a valid result
+// for a failure of the autograder, but gives an empty file the score 0.
 func NotGradedOnGradescope(reason string) Gradescope {
-	return newGradescope(0, "NOT GRADED  "+reason+"\n\nThe score of 0 is not a grade. Submit again if you can remove the cause, and otherwise tell the course's staff.")
+	return newGradescope("NOT GRADED  " + reason + "\n\nSubmit again if you can remove the cause, and otherwise tell the course's staff.")
 }
 
 // Gradescope has a test for each item that earns points. REQUIRES: the submission was graded.
 func (g *Grade) Gradescope() Gradescope {
-	out := newGradescope(g.Points, g.Conclusion())
+	out := newGradescope(g.Conclusion())
+	out.Score, out.Tests = new(g.Points), []gradescopeTest{}
 	for _, item := range g.items {
 		test := gradescopeTest{
 			Name:  strings.TrimSuffix(item.Name+": "+item.Title, ": "),

@@ -64,7 +64,7 @@ func (cmd *testCommand) grades(c *cobra.Command, arg string) bool {
 		cmd.grading.assignment != "" && cmd.only == ""
 }
 
-// gradeAndExplain gives a student on Gradescope the reason for any error, because standard error is shown only to the staff.
+// gradeAndExplain answers any error with a result for Gradescope that has the reason, and no score.
 func (cmd *testCommand) gradeAndExplain(c *cobra.Command, arg string) error {
 	sheet, err := cmd.grade(c, arg)
 	if sheet == nil && cmd.format == testFormatGradescope {

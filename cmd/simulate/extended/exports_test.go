@@ -138,28 +138,29 @@ func TestJavaInAPackage(t *testing.T) {
 	p.run(0, words("test class --schedules 1 --shards 1 --waive fuzz,random-runs,larger-schedules,no-false-conflicts"), "doe passed")
 }
 
-func TestGradescopeAlwaysGetsAResult(t *testing.T) {
+func TestGradescopeGetsOnlyGradesAsScores(t *testing.T) {
 	p := withStarter(t)
 	right := p.text(solutionPath("wound_wait.py"))
 	p.put("hw3.yaml", oneSchedule, "packed/hw.zip", packed.Zip("a.py", right), "rar/hw.rar", "Rar!", "java/A.java", "",
 		"large/a.py", "kept = b'x' * 600_000_000\n"+right)
-	want := func(code int, arguments string, score float64, output string) {
+	want := func(code int, arguments, output string) {
 		t.Helper()
 		var result grading.Gradescope
 		err := json.Unmarshal([]byte(p.run(code, words("test --format gradescope --schedules 1 --assignment "+arguments))), &result)
-		if err != nil || result.Score != score || !strings.Contains(result.Output, output) || strings.Contains(result.Output, "NOT GRADED") != (code == 2) {
+		hasScore := result.Score != nil || result.Tests != nil
+		if err != nil || hasScore != (code == 0) || hasScore && *result.Score != 100 || !strings.Contains(result.Output, output) || strings.Contains(result.Output, "NOT GRADED") != (code == 2) {
 			t.Errorf("%s: got %+v (%v)", arguments, result, err)
 		}
 	}
-	want(0, "hw3.yaml packed", 100, "PASSED")
-	want(0, "hw3.yaml packed/hw.zip", 100, "PASSED")
-	want(2, "hw3.yaml rar", 0, "hw.rar cannot be unpacked")
-	want(2, "missing.yaml packed", 0, "does not exist")
-	want(2, "hw3.yaml missing", 0, "missing")
+	want(0, "hw3.yaml packed", "PASSED")
+	want(0, "hw3.yaml packed/hw.zip", "PASSED")
+	want(2, "hw3.yaml rar", "hw.rar cannot be unpacked")
+	want(2, "missing.yaml packed", "does not exist")
+	want(2, "hw3.yaml missing", "missing")
 	if runtime.GOOS == "linux" {
 		t.Setenv(memlimit.Variable, "768")
-		want(2, "hw3.yaml large", 0, "500 MB of memory that this container can spare")
+		want(2, "hw3.yaml large", "500 MB of memory that this container can spare")
 	}
 	t.Setenv("PATH", p.dir)
-	want(2, "hw3.yaml java", 0, "javac is not on the PATH")
+	want(2, "hw3.yaml java", "javac is not on the PATH")
 }
