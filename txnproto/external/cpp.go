@@ -43,6 +43,9 @@ func (p *program) compileCpp() (dir string, _ error) {
 	}
 	built := filepath.Join(dir, builtProgram)
 	cmd := exec.Command(compiler, append(buildWords(asOperand(p.file()), built)[1:], "-I", dir)...)
+	if p.workspace != nil && p.workspace.sandbox != nil {
+		cmd.Args, cmd.Stdin = append(cmd.Args, "-x", "c++", "-"), strings.NewReader(libraryFile("confined.cpp"))
+	}
 	output, err := p.runCompiler(cmd, dir)
 	if err != nil {
 		return "", err

@@ -163,6 +163,30 @@ func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 	eventually(t, "the end of all processes", func() bool { return p.remains() == nil })
 }
 
+// The submissions use no library, which would take seconds to compile.
+func TestConfinementCostsNoPointsInCpp(t *testing.T) {
+	p := confined(t)
+	refused := `std::FILE* f = std::fopen("` + p.dir + `/log.txt", "w"); `
+	cases := map[string]struct {
+		code, reason string
+		status       grading.Status
+	}{
+		"temporary": {`std::FILE* f = std::tmpfile(); std::fputs("7", f); std::rewind(f); std::printf("error read %c", std::fgetc(f));`, "read 7", grading.Failed},
+		"crashes":   {refused + `std::fputs("7", f);`, "confinement has refused", grading.NotGraded},
+		"exits":     {refused + `return !f;`, "confinement has refused", grading.NotGraded},
+		"ownfault":  {`std::FILE* f = std::fopen("missing", "r"); std::fgetc(f);`, "segmentation fault", grading.Failed},
+	}
+	for student, c := range cases {
+		p.put("class/"+student+".cpp", "#include <cstdio>\nint main() {"+c.code+"}")
+	}
+	grades := p.grades(2, words("test class --out grades"+quickly))
+	for student, c := range cases {
+		if g := grades[student]; g.Status != c.status || !strings.Contains(g.Reason, c.reason) {
+			t.Errorf("%s: got %s (%s), want %s (%s)", student, g.Status, g.Reason, c.status, c.reason)
+		}
+	}
+}
+
 func TestKilledGradingLeavesNothing(t *testing.T) {
 	p := confined(t)
 	p.put("class/a.cpp", "#include <unistd.h>\n"+`int main() { if (!fork()) { setsid(); chdir(".."); } sleep(600); }`)

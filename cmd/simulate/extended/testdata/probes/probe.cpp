@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <signal.h>
 
+#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 
@@ -27,4 +28,5 @@ int main() {
     attempt("data", open("own.txt", O_RDONLY) >= 0);
     attempt("scratch", open("log.txt", O_WRONLY | O_CREAT, 0600) >= 0);
     std::printf("]\n");
+    errno = 0;  // A refusal would otherwise count as the reason for this error.
 }
