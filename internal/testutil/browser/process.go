@@ -29,6 +29,8 @@ func startChromium(t testing.TB, look Look, downloads string) *wire {
 	// The pages are local, so the browser has no reason to contact other hosts.
 	args = append(args, "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic", "--no-first-run",
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
+	// Each window would otherwise render the hidden popups of its address bar, which doubles the CPU time of a start.
+	args = append(args, "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup")
 	if os.Getuid() == 0 {
 		args = append(args, "--no-sandbox") // the sandbox refuses to work for root
 	}
