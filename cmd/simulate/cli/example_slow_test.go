@@ -33,13 +33,16 @@ func copyExampleModule(t *testing.T, tree fs.FS) externalModule {
 	return m
 }
 
-const buildAndTest = "go build -ldflags=-s && go vet ./... && go test -ldflags=-s ./..."
+// buildAndTest first checks that the module's own files resolve all imports. It then builds in a workspace, where the checkout
+// has no version. Its packages would otherwise miss the build cache, and take minutes to compile.
+const buildAndTest = `go list -deps -test ./... >/dev/null && go work init . "$CHECKOUT" && ` +
+	"go build -ldflags=-s && go vet ./... && go test -ldflags=-s ./..."
 
 // sh runs a command line in the module, and checks its exit code and that it prints each of want.
 func (m externalModule) sh(t *testing.T, line string, code int, want ...string) string {
 	t.Helper()
 	cmd := exec.Command("sh", "-c", line)
-	cmd.Dir, cmd.Env = m.dir, append(os.Environ(), "GOWORK=off")
+	cmd.Dir, cmd.Env = m.dir, append(os.Environ(), "GOWORK=")
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState.ExitCode() != code {
 		t.Fatalf("%s: %v, want exit status %d\n%s", line, err, code, out)

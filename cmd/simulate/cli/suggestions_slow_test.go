@@ -121,6 +121,10 @@ func TestSuggestionsWork(t *testing.T) {
 			}
 			if key := strings.Join(s, " "); !tried[key] {
 				tried[key] = true
+				if _, _, code := command(brief, "", s...); code != exitBadInput {
+					continue
+				}
+				// A shortened run may lack what a flag names, such as a request.
 				if _, errs, code := command(shared, "", s...); code == exitBadInput {
 					t.Errorf("%s suggests %s: %s", line, key, errs)
 				}
