@@ -53,6 +53,7 @@ func confined(t *testing.T) program {
 	}
 	p := withStarter(t)
 	p.put("tmp/.keep", "")
+	t.Setenv("PATH", givenPath) // The confinement must find the interpreter behind a shim.
 	t.Setenv("TMPDIR", filepath.Join(p.dir, "tmp"))
 	return p
 }

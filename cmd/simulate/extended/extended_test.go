@@ -22,12 +22,25 @@ const linkedVariable = "INTERLEAVE_TEST_LINKED"
 func TestMain(m *testing.M) {
 	linked, ok := os.LookupEnv(linkedVariable)
 	if !ok {
+		bypassPythonShim()
 		os.Exit(m.Run())
 	}
 	for name := range strings.FieldsSeq(linked) {
 		map[string]func(){"turns": registerTurns, "other": registerOther, "buggy": registerBuggy}[name]()
 	}
 	cli.Main()
+}
+
+// givenPath is the PATH before bypassPythonShim.
+var givenPath = os.Getenv("PATH")
+
+// bypassPythonShim puts the interpreter's own directory first on the PATH. The tests start Python hundreds of times, and the script
+// of a version manager doubles the cost of each start.
+func bypassPythonShim() {
+	c := exec.Command("python3", "-c", "import sys; print(end=sys.executable)")
+	if out, err := c.Output(); err == nil && filepath.Dir(string(out)) != filepath.Dir(c.Path) {
+		_ = os.Setenv("PATH", filepath.Dir(string(out))+string(os.PathListSeparator)+givenPath) // The name is valid.
+	}
 }
 
 // registerOther takes the first numbers, and declares the same names with other meanings.
