@@ -50,17 +50,17 @@ func fullTier(s *source, t test) tier {
 }
 
 // concurrency matches Go code that starts a goroutine or synchronizes with one.
-const concurrency = `(?m)(^|[{;])\s*go [[:alpha:]_(]|\.AfterFunc\(|^(import)?\s*"(sync|sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
+const concurrency = `(?m)(^|[{;])\s*go [\w.]*[([]|\.AfterFunc\(|^(import)?\s*"(sync|sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
 
 var (
 	concurrentCode = regexp.MustCompile(concurrency)
-	concurrentTest = regexp.MustCompile(concurrency + `|\bstart\(t,|--jobs(", "| )[2-9]|NewWorker`)
+	concurrentTest = regexp.MustCompile(concurrency + `|\bstart\(t,|--jobs(", "| )[2-9]|NewWorker|\bsearchWith\(`)
 	importsSync    = regexp.MustCompile(`(?m)^(import)?\s*"sync(/atomic)?"$`)
 )
 
 // Most tests of these packages check the results of single-threaded simulations, which the race detector makes ten
 // times slower.
-var largePackages = []string{"./sim", "./cmd/simulate/cli"}
+var largePackages = []string{"./sim", "./sim/fuzz/fuzzer", "./cmd/simulate/cli"}
 
 // isConcurrent selects the default tests of the packages that have concurrent code. Of a large package, it selects only
 // those that are concurrent themselves, or that start processes or parallel jobs.

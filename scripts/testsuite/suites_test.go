@@ -99,7 +99,7 @@ func TestRaceSuiteHasTheConcurrentTests(t *testing.T) {
 		"a/a.go":            "package a\nfunc f() {\n\tgo g()\n}",
 		"a/a_test.go":       "package a\nfunc TestAny() {}",
 		"a/slow_test.go":    "//go:build slow\n\npackage a\nfunc TestSlow() {}",
-		"b/b.go":            "package b\n// We go on.",
+		"b/b.go":            "package b\n// We go on; go test prints them.",
 		"b/b_test.go":       "package b\nfunc TestSequential() {}",
 		"sim/sim.go":        "package sim\nimport \"sync\"",
 		"sim/run_test.go":   "package sim\nfunc TestOneJob() { run(\"--jobs 1\") }\nfunc TestJobs() { run(\"--jobs 2\") }",
