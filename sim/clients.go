@@ -71,7 +71,7 @@ func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.
 
 // canDouble reports whether s could use twice the given number of clients.
 func canDouble(s spec.Run, clients int) bool {
-	s.Clients = 2 * clients
+	s.RaiseClients(2 * clients)
 	estimate := footprint.Of(&s)
 	return clients < s.MaxOpen && estimate.Check() == nil && s.CheckClockRange() == nil
 }
@@ -80,7 +80,10 @@ func canDouble(s spec.Run, clients int) bool {
 func mayLackClients(r *reports.Result) bool {
 	waits := func(k result.Class) bool { return k.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait }
 	waitsInPhase := func(p result.Phase) bool { return waits(p.Class) }
-	queued := r.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait ||
+	// With very many clients, a run can end before any request that has queued is served.
+	clients := uint64(r.Settings().Clients)
+	endsInFirstRound := r.Committed < clients && r.Unfinished > clients
+	queued := endsInFirstRound || r.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait ||
 		slices.ContainsFunc(r.ZoneClasses(), waits) || slices.ContainsFunc(r.Phases, waitsInPhase)
 	if !queued || r.Verdict.Failed() {
 		return false

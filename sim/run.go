@@ -78,7 +78,7 @@ func runUnder(ctx context.Context, s spec.Run, opt Options, l load) (*reports.Re
 // runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
 func runOn(ctx context.Context, s spec.Run, opt Options, l load, library bool) (*reports.Result, error) {
 	began, asked := time.Now(), s
-	s.Clients = l.clients
+	s.RaiseClients(l.clients)
 	r := &run{ctx: ctx, spec: s.Timetable().Start, timetable: newTimetable(s), opt: opt, library: library, events: runevent.FromContext(ctx)}
 	r.asked, r.mayAddClients = &asked, l.mayGrow
 	if err := r.measureUncontended(); err != nil {

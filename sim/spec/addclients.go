@@ -4,9 +4,24 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+
+	"interleave/internal/base/settingtable"
 )
 
-const addClientsName = "add-clients"
+const addClientsName, maxOpenName = "add-clients", "max-open"
+
+var baseMaxOpen, _ = strconv.Atoi(settingtable.Default(maxOpenName))
+
+// openLimitFor returns the default of max-open. It leaves room for a queue beside the requests of all clients.
+func openLimitFor(clients int) int { return min(max(baseMaxOpen, 2*clients), maxClients) }
+
+// RaiseClients gives a run that AddsClients more of them. A MaxOpen that has its default value follows.
+func (r *Run) RaiseClients(clients int) {
+	if clients > r.Clients && r.MaxOpen == openLimitFor(r.Clients) {
+		r.MaxOpen = openLimitFor(clients)
+	}
+	r.Clients = clients
+}
 
 func addClientsField() Field {
 	return boolField(Field{

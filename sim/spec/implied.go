@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"interleave/internal/base/semver"
@@ -77,6 +78,7 @@ func (d defaults) implyParams(r *Run) {
 var impliedBy = map[string][]string{
 	backoffMaxName:     {"backoff", networkName, regionsName, "region-delay"},
 	admissionOrderName: {"priority"},
+	maxOpenName:        {"clients"},
 }
 
 // mayImply reports whether the given settings can change the default of another.
@@ -106,6 +108,10 @@ func (r *Run) impliedDefault(setting string) string {
 	case backoffMaxName:
 		if limit := r.suitableBackoffMax(); limit > baseBackoffMax {
 			return units.Duration(limit)
+		}
+	case maxOpenName:
+		if limit := openLimitFor(r.Clients); r.Rate > 0 && limit > baseMaxOpen {
+			return strconv.Itoa(limit)
 		}
 	case admissionOrderName:
 		if hasQueue := r.MPL > 0 || r.Rate > 0; hasQueue && r.Priority != "" && r.Priority != noPriorities {

@@ -8,6 +8,10 @@ import (
 func TestAGivenSettingSelectsWhatHonoursIt(t *testing.T) {
 	const queued = "distribution=uniform classes=a:1;b:1 priority=a=1 "
 	for _, c := range []struct{ settings, setting, want string }{
+		{"distribution=uniform rate=100 clients=5000", "max-open", "10000"},
+		{"distribution=uniform rate=100 clients=8000", "max-open", "16000"},
+		{"distribution=uniform rate=100 clients=8000 max-open=10000", "max-open", "10000"},
+		{"distribution=uniform rate=100 clients=8000 version=0.11.0", "max-open", "10000"},
 		{"keys=10", "distribution", "uniform zipfian"},
 		{"theta=0.9", "distribution", "zipfian"},
 		{"theta=0.8 workload=bank", "distribution", "zipfian"},
@@ -79,4 +83,13 @@ func givenSpec(t *testing.T, settings string) *Spec {
 		}
 	}
 	return s
+}
+
+func TestDefaultMaxOpenFollowsAddedClients(t *testing.T) {
+	for _, c := range []struct{ given, clients, want int }{{10000, 3072, 10000}, {10000, 12288, 24576}, {500, 12288, 500}} {
+		r := Run{Clients: 24, MaxOpen: c.given}
+		if r.RaiseClients(c.clients); r.Clients != c.clients || r.MaxOpen != c.want {
+			t.Errorf("%+v: %d clients and max-open %d", c, r.Clients, r.MaxOpen)
+		}
+	}
 }

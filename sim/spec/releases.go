@@ -138,6 +138,7 @@ var releases = []release{{
 		{backoffMaxName, "100ms", hasImplied(backoffMaxName)},
 		{admissionOrderName, "fifo", hasImplied(admissionOrderName)},
 		{addClientsName, "false", nil},
+		{maxOpenName, "10000", hasImplied(maxOpenName)},
 		{logWritesName, writesBlocking, func(a assignments, r *Run) bool { return a.rivalsDefault(logWritesName, r) != "" }},
 		{leaderSyncName, syncSerial, func(a assignments, r *Run) bool { return a.rivalsDefault(leaderSyncName, r) != "" }},
 		{"machines", "3", assignments.needsNodesForZones},

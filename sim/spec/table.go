@@ -271,12 +271,12 @@ func clientFields() []Field {
 		}, func(r *Run) *rng.Dist { return &r.Think }),
 		floatField(Field{
 			Name: "rate", Group: groupClients, Max: 1e9, load: true,
-			Help: "open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop",
+			Help: "open-loop Poisson arrival rate, in transactions per second of virtual time; 0 = closed loop",
 		}, func(r *Run) *float64 { return &r.Rate }),
 		addClientsField(),
 		intField(Field{
-			Name: "max-open", Group: groupClients, Min: 1, Max: maxClients, load: true,
-			Help: "maximum outstanding requests; further arrivals are rejected and counted",
+			Name: maxOpenName, Group: groupClients, Min: 1, Max: maxClients, load: true,
+			Help: "maximum outstanding requests; further arrivals are rejected and counted; the default rises to twice the number of clients",
 		}, func(r *Run) *int { return &r.MaxOpen }),
 		intField(Field{
 			Name: "per-client", Group: groupClients, Max: 1e6, load: true,
@@ -337,7 +337,7 @@ func clusterFields() []Field {
 			Name: "shards", Group: groupCluster, alternatives: usualValues, Min: 1, Max: maxMachines,
 			Help: "number of shards (partitions), each with its own replicated log",
 		}, func(r *Run) *int { return &r.Shards }),
-		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Min: 1, Max: 99, neutral: "1", Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
+		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Min: 1, Max: 99, neutral: "1", Help: "replicas per shard (replication factor), each on a different node"}, func(r *Run) *int { return &r.Replicas }),
 		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Min: 1, Max: maxMachines, Help: "number of nodes (servers or sites), each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
 			Name: "replication", Group: groupCluster,
@@ -479,7 +479,7 @@ func measureFields() []Field {
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
 		Name: "duration", Group: groupMeasure, Min: 1,
-		help: message.Sprintf("virtual time of a run, including the warm-up, instead of %v (default with %v: until the last fault has healed, plus time to recover)", message.Setting("requests"), message.Setting("fault")),
+		help: message.Sprintf("virtual run time, including the warm-up, instead of %v (default with %v: until the last fault has healed, plus time to recover)", message.Setting("requests"), message.Setting("fault")),
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := floatField(Field{
