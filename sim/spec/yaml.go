@@ -1,6 +1,8 @@
 package spec
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -27,7 +29,7 @@ const MaxFileBytes = 64 << 20
 
 // Load reads the contents of a spec file into s. The file is a YAML mapping from each setting to a
 // value, to a list of values to sweep, or to a mapping of parameters. name is the file's path; the
-// paths of input files are relative to it. The error begins with name:line:column.
+// paths of input files are relative to it. The error has a line for each invalid setting, which begins with name:line:column.
 //
 // Load also recognizes the config.h of DBx1000 or Deneva and the XML of BenchBase by their content, and
 // converts them; Notes reports what was approximated. Settings that are already set take precedence over such
@@ -123,21 +125,43 @@ func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 	for _, row := range settingtable.Retired {
 		known = append(known, row.Name)
 	}
+	var problems Problems
 	for _, e := range entries {
 		key := names.Resolve(input.Choice(input.Unquote(keyOf(e)), known))
 		if v, ok := e.Value.(*ast.StringNode); ok && key == pgbench.FilesName && v.Value == "" {
 			v.Value = sql
 		}
+		var err error
 		if seen[key] {
-			return l.errorAt(e.Key, "%s is given twice", names.Shown(key))
+			err = l.errorAt(e.Key, "%s is given twice", names.Shown(key))
+		} else {
+			err = l.loadField(key, e)
 		}
 		seen[key] = true
-		if err := l.loadField(key, e); err != nil {
-			return err
+		if err == nil {
+			continue
+		}
+		problems = append(problems, err)
+		if slices.Contains(first, key) || len(problems) == mostProblems {
+			break
 		}
 	}
-	return nil
+	if len(problems) > 1 {
+		return problems
+	}
+	return cmp.Or(problems...)
 }
+
+// Problems are the errors in several settings of a file.
+type Problems []error
+
+func (p Problems) Error() string { return errors.Join(p...).Error() }
+
+// Unwrap returns the errors.
+func (p Problems) Unwrap() []error { return p }
+
+// mostProblems limits the errors that are reported for one file, which may not be a spec at all.
+const mostProblems = 10
 
 func (l *yamlLoader) loadField(key string, e *ast.MappingValueNode) error {
 	if settingtable.IsRetired(key) {

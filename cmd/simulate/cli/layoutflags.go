@@ -24,7 +24,7 @@ func (f *layoutFlags) define(c *cobra.Command) {
 	const swept = "a swept setting or parameter"
 	textVar(c, &f.x, "x", swept, "put the setting or parameter with this `name` on the x-axis of the charts, and in the columns of the tables; one that is not numeric gives grouped bars")
 	textVar(c, &f.panels, "panels", swept+", or metric", "draw figures two columns wide, with a panel for each value of the setting or parameter with this `name`, or for each metric with --panels metric")
-	textVar(c, &f.relativeTo, "relative-to", "the name of a row, such as a protocol", "show ratios to this `row`, with confidence intervals that are paired by seed")
+	textVar(c, &f.relativeTo, "relative-to", "the name of a row, such as a protocol", "show ratios to this baseline `row`, with confidence intervals that are paired by seed")
 	choiceVar(c, &f.yScale, "y-scale", []string{string(dimension.Linear), string(dimension.Log)}, "`scale` of the metric's axis in the charts: linear or log; by default it depends on the data")
 	textVar(c, &f.width, "figure-width", "a width such as 120mm", "`width` of the figures, instead of 85mm, or 176mm with --panels")
 }

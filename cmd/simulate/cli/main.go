@@ -17,6 +17,7 @@ import (
 	"interleave/internal/base/userbug"
 	"interleave/sim"
 	"interleave/sim/pool"
+	"interleave/sim/spec"
 	"interleave/txnproto/external"
 	"interleave/txnproto/schedule"
 	"interleave/workloads/sql"
@@ -94,6 +95,7 @@ func describeError(err error) (message string, code int) {
 	var refusals *sql.Refusals
 	var intent *intentError
 	var several problems
+	var inFile spec.Problems
 	isUserBug := errors.As(causeOf(err), new(*userbug.Error))
 	switch {
 	case errors.As(err, &intent): // The message ends with commands, each on its own line.
@@ -112,6 +114,8 @@ func describeError(err error) (message string, code int) {
 		return refusals.Error(), exitBadInput
 	case errors.As(err, &badInput) && (isUserBug || errors.As(badInput.Cause(), new(*calibrate.ColumnsError))): // These have several lines too.
 		return input.PrintableLines(err.Error()), exitBadInput
+	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &inFile):
+		return listProblems(err.Error(), inFile), exitBadInput
 	case errors.As(err, &badInput):
 		return oneLine(err.Error()), exitBadInput
 	case errors.As(err, &interrupted):

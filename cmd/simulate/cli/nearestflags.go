@@ -117,7 +117,7 @@ func nearestFlags(c *cobra.Command, line commandLine, typed flagArg, existsElsew
 		}
 	}
 	named := len(hints)
-	hits := textindex.New(documents).Search(typed.name)
+	hits := textindex.SearchName(documents, typed.name)
 	for _, hit := range hits[:min(examined, len(hits))] {
 		if h := candidates[hit.Document].hintFor(c, base, typed); h.flags != nil && (!existsElsewhere || h.score >= acceptsValue) {
 			h.score *= hit.Score

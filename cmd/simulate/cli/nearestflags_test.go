@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,6 +58,26 @@ func TestUnknownFlagsGetTheNearestSettings(t *testing.T) {
 	}
 }
 
+func TestFirstHint(t *testing.T) {
+	for typed, want := range map[string]string{ // order: independent cases
+		"run --tps 100":             "--rate 100",
+		"run --rf 3":                "--replicas 3",
+		"run --runtime 10s":         "--duration 10s",
+		"test --timeout 5s":         "--time-limit",
+		"test 2pl --timeout 5s":     "--time-limit 5s",
+		"test aria --timeout 5s":    "--param aria.timeout=VALUE",
+		"test --roster a.csv":       "--gradebook",
+		"test --rubric a.yaml":      "--assignment",
+		"report out --baseline 2pl": "--relative-to",
+	} {
+		_, errs, _ := command(panics, "", words(t, typed)...)
+		_, hints, _ := strings.Cut(errs, "unknown")
+		if _, first, _ := strings.Cut(hints, "--"); !strings.HasPrefix("--"+first, want) {
+			t.Errorf("%s: want %s first:\n%s", typed, want, errs)
+		}
+	}
+}
+
 func TestNoHintForAnotherProtocol(t *testing.T) {
 	if _, errs, _ := command(panics, "", "run", "--protocol", "occ", "--isolation", "serializable"); strings.Contains(errs, "--param") {
 		t.Errorf("occ has no such parameter:\n%s", errs)
@@ -67,4 +88,16 @@ func TestHelpDefinesATopic(t *testing.T) {
 	wantOutput(t, "help starvation", exitOK, "It is starved if it is late", "Concepts > Results > Starvation", "simulate list experiments starvation")
 	wantOutput(t, "help what is write skew", exitOK, "a cycle with several anti-dependencies")
 	wantOutput(t, "help xyzzy", exitBadInput, "neither a command nor in the manual")
+}
+
+func TestEachErrorOfASpecHasALine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("a.yaml", []byte("clients: abc\nrf: 3\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, errs, code := command(panics, "", "run", "--spec", "a.yaml")
+	want := regexp.MustCompile(`^simulate: a.yaml:1:10: clients: .*\nsimulate: a.yaml:2:1: .* "replicas"\?\n$`)
+	if code != exitBadInput || !want.MatchString(errs) {
+		t.Errorf("exit %d:\n%s", code, errs)
+	}
 }

@@ -34,9 +34,9 @@ const (
 
 func (f *gradingFlags) define(c *cobra.Command) {
 	textVar(c, &f.assignment, "assignment", "a YAML file, or one of "+strings.Join(assignment.Names(), ", "),
-		"grade by the assignment in this `file`, or by one that simulate list assignments shows")
+		"grade by the assignment (rubric) in this `file`, or by one that simulate list assignments shows")
 	outputVar(c, &f.out, "out", directoryOutput, "save the grades, an HTML report and each student's feedback in this `directory`; repeating the command grades only what is missing or has changed")
-	textVar(c, &f.gradebook, "gradebook", "a CSV file", "take the rows of import.csv from this `file`: Moodle's grading worksheet, or the export of Canvas's gradebook")
+	textVar(c, &f.gradebook, "gradebook", "a CSV file", "take the roster of import.csv from this `file`: Moodle's grading worksheet, or the export of Canvas's gradebook")
 	textVar(c, &f.column, "column", "the title of an assignment", "the assignment's `title` in Canvas, if it differs from that in --assignment")
 	jobsVar(c, &f.jobs, "submissions")
 	c.Flags().BoolVar(&f.unconfined, "unconfined", false, "let submissions run with your rights, so that they can read your files, copy each other and change the grades")
@@ -45,7 +45,7 @@ func (f *gradingFlags) define(c *cobra.Command) {
 		d, err := time.ParseDuration(input.Duration(s))
 		return d, err == nil && d > 0
 	}
-	c.Flags().Var(&scalarFlag[time.Duration]{&f.timeLimit, "duration", "a positive duration, such as 90s", parse}, "time-limit", "fail a submission whose grading takes longer than this `duration`, not counting its waits for a CPU")
+	c.Flags().Var(&scalarFlag[time.Duration]{&f.timeLimit, "duration", "a positive duration, such as 90s", parse}, "time-limit", "timeout: fail a submission whose grading takes longer than this `duration`, not counting its waits for a CPU")
 }
 
 func isDirectory(path string) bool {

@@ -141,8 +141,12 @@ func unknownFlagError(c *cobra.Command, line commandLine, f flagArg) error {
 			owners = append(owners, other.Name())
 		}
 	}
+	asParam := name
+	if !slices.Contains(known, "protocol") { // An argument names the protocol, and only its parameters apply.
+		asParam = strings.Join(line.words[:min(1, len(line.words))], "") + "." + name
+	}
 	for _, flag := range []string{"workload-param", "param"} {
-		if param, owners := (&unknownfield.Error{Name: name}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
+		if param, owners := (&unknownfield.Error{Name: asParam}).AsParameter(flag); param != "" && slices.Contains(known, flag) {
 			uses = append(uses, fmt.Sprintf("--%s %s=VALUE to set this parameter of %s", flag, param, owners))
 		}
 	}

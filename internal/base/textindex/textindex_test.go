@@ -45,3 +45,20 @@ func TestScore(t *testing.T) {
 		t.Errorf("got %v, want 0.693 in hundredths, rounded up", got)
 	}
 }
+
+func TestSearchName(t *testing.T) {
+	documents := []Document{
+		0: {Title: "duration", Text: "virtual time of a run", Weight: 1},
+		1: {Title: "replicas", Text: "copies (replication factor) of a shard", Weight: 1},
+		2: {Title: "ratio", Text: "share of reads, fraction of rows for updates", Weight: 1},
+	}
+	for name, want := range map[string][]int{"runtime": {0}, "RF": {1}, "copy": {1}, "cr": nil, "runway": nil} { // order: independent cases
+		var got []int
+		for _, hit := range SearchName(documents, name) {
+			got = append(got, hit.Document)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s finds %v, want %v", name, got, want)
+		}
+	}
+}

@@ -59,7 +59,7 @@ func (e *Error) nearest() string {
 	if name := names.Respelt(e.Name, known); name != "" {
 		return name
 	}
-	if hits := textindex.New(settings).Search(e.Name); hits != nil {
+	if hits := textindex.SearchName(settings, e.Name); hits != nil {
 		return known[hits[0].Document]
 	}
 	return names.Nearest(e.Name, known)
