@@ -33,6 +33,10 @@ func TestSavingUpdatesEveryView(t *testing.T) {
 	browser.Each(t, browser.Look{Width: 1366, Height: 768, Still: true}, func(t *testing.T, page *browser.Page) {
 		p := withStarter(t)
 		address := p.serve("./mine.py")
+		const experiment = "#view=experiment&distribution=zipfian&keys=30&clients=8&requests=100&replication=quorum&seed=1&protocol="
+		const marks = "[...document.querySelectorAll('.history + div a')].map(a => a.textContent.startsWith('From older code')).join()"
+		page.Open(address + experiment + "mine")
+		page.Wait(marks + " == 'false'")
 		page.Open(address + "#view=schedule&protocol=mine&step=end&schedule=r1(x)+w2(x)+c2+w1(x)+c1")
 		page.Wait(shows(".verdict", "T2 aborts") + " && " + shows(".state", "finish(T1, committed)"))
 
@@ -40,6 +44,13 @@ func TestSavingUpdatesEveryView(t *testing.T) {
 		page.Wait(shows(".verdict", "lost update"))
 		page.Click("nav [data-view=protocol]")
 		page.Wait(shows(".explain", "Wrong: access(T2, update k1) → granted, at mine.py:29") + " && " + shows(".answered", "return GRANTED"))
+
+		t.Log("The history marks the experiment whose protocol has been edited since, and so do its results.")
+		page.Open(address + experiment + "2pl")
+		page.Wait(marks + " == 'false,true'")
+		page.Click(".history")
+		page.Click(".history + div a:nth-child(2)")
+		page.Wait(shows(".experiment", "older code in mine.py"))
 
 		page.Open(address + "#protocol=mine,2pl&distribution=zipfian&keys=30&clients=8&requests=300&replication=quorum")
 		page.Wait(shows(".run footer", "Show the violation") + " && " + shows(".answer", "1 of 2 runs failed"))
