@@ -51,7 +51,7 @@ var fieldHelp = map[string]string{
 	"attempt_latency":      "latency of the attempt that committed",
 	"breakdown":            "total latency of committed requests by component; lost_attempts is aborted attempts, including their lock waits",
 	"attempts":             "attempts per committed request",
-	"late":                 "share of requests that reached the retry limit or exceeded the starvation threshold; since version 0.9, before which it equals starved",
+	"late":                 "the metric late_overall; since version 0.9, before which it equals starved",
 	"starved":              "the metric starved_overall; the metric starved is the largest share of any entry of classes",
 	"misses":               "with deadlines: the requests that reached theirs, by outcome",
 	"starved_requests":     "the slowest starved requests, at most five",

@@ -124,8 +124,10 @@ func CSVMetrics(results []*Result) []Definition {
 // several, then by client zone, by locality and by phase.
 func (r *Result) Values(metrics []Definition) (all []Value) {
 	add := func(k *Class) {
+		isTransactionClass := k.Name != metric.All && r.Class(k.Name) != nil
 		for i := range metrics {
-			if v, present := metrics[i].read(r, k); present {
+			repeats := isTransactionClass && metrics[i].Name == metric.StarvedOverall
+			if v, present := metrics[i].read(r, k); present && !repeats {
 				all = append(all, Value{k.Name, metrics[i].Name, v, metrics[i].half(r, k)})
 			}
 		}

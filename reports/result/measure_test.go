@@ -82,3 +82,28 @@ func TestRareClassCannotHideItsStarvation(t *testing.T) {
 		}
 	}
 }
+
+func TestRareClassCannotHideInAGroup(t *testing.T) {
+	mixed := Class{
+		Name: "x", Committed: 1000, Starved: 11, Starvation: &Starvation{Late: 14, ByAttempts: 4},
+		ByClass: []ClassCounts{{"short", 990, 9, 9, 1}, {"long", 10, 2, 5, 3}},
+	}
+	r := &Result{
+		Committed: 1000, StarvedCount: 11, Starved: 0.011, Starvation: mixed.Starvation,
+		Classes: []Class{
+			{Name: "short", Committed: 990, Starved: 9, Starvation: &Starvation{Late: 9, ByAttempts: 1}},
+			{Name: "long", Committed: 10, Starved: 2, Starvation: &Starvation{Late: 5, ByAttempts: 3}},
+		},
+		Zones: &Zones{Clients: []Class{mixed}, Locality: []Class{mixed}}, Phases: []Phase{{Class: mixed, WindowNS: 1}},
+	}
+	for _, group := range []string{"", "zone:x.", "phase:x.", "x."} {
+		for name, want := range map[string]float64{ // order: independent cases
+			"starved": 0.2, "late": 0.5, "starved_by_attempts": 0.3, "starved_overall": 0.011, "late_overall": 0.014,
+		} {
+			m := KnownMetrics().MustParse(group + name)
+			if got, defined := m.Of(r); got != want || !defined || r.PoolsClasses(m) {
+				t.Errorf("%s is %v, want %v", m, got, want)
+			}
+		}
+	}
+}

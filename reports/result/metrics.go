@@ -51,13 +51,17 @@ var (
 	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(r *Result) Interval { return orUnknown(r.Confidence.P99NS) })
 	StarvedMetric = define(metric.Starved, metric.Share, lower, "share of requests that reached the retry limit, or were late and passed over by later requests, "+
 		"in the transaction class where it is largest; see --starvation-rule",
-		ofClassIn((*Result).starvedOf)).titled("starved share").aliased("starved_worst").ofRequests().unless(starvedCensored).within((*Result).starvedInterval)
+		ofWorstClass(metric.Starved)).titled("starved share").aliased("starved_worst").ofRequests().unless(starvedCensored).
+		within(func(r *Result) Interval { return r.ofSingleClass(r.Confidence.Starved) })
 	StarvedOverallMetric = define(metric.StarvedOverall, metric.Share, lower, "starved requests as a share of the requests of all classes, in which a rare class hardly shows",
-		ofRun(func(r *Result) float64 { return r.Starved })).titled("overall starved share").ofRequests().unless(starvedCensored).
+		ofAllClasses(metric.Starved)).titled("overall starved share").ofRequests().unless(starvedCensored).
 		within(func(r *Result) Interval { return orUnknown(r.Confidence.Starved) })
 	LateMetric = define(metric.Late, metric.Share, lower, "share of requests that reached the retry limit, or whose response time (age, if unfinished) "+
-		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
-		ofStarvation(func(k *Class) float64 { return stats.Ratio(lateCount(k), k.Requests()) })).titled("late share").ofRequests().unless(lateCensored).
+		"exceeds --starvation-after (by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency), in the transaction class where it is largest",
+		ofWorstClass(metric.Late).onlyIf(hasStarvation)).titled("late share").ofRequests().unless(lateCensored).
+		within(func(r *Result) Interval { return r.ofSingleClass(r.Confidence.Late) })
+	LateOverallMetric = define(metric.LateOverall, metric.Share, lower, "late requests as a share of the requests of all classes",
+		ofAllClasses(metric.Late).onlyIf(hasStarvation)).titled("overall late share").ofRequests().unless(lateCensored).notInCSV().
 		within(func(r *Result) Interval { return orUnknown(r.Confidence.Late) })
 	peakClientsMetric = define("peak_clients", metric.Count, neither, "--clients peak: the number of clients that the search chose",
 		ofRun(func(r *Result) int { return r.Peak.Clients }).onlyIf(func(r *Result, _ *Class) bool { return r.Peak != nil })).titled("clients at the peak")
@@ -90,8 +94,8 @@ var classMetrics = []Definition{
 	GoodputMetric, MissedMetric, StarvedMetric, LateMetric,
 	define("starved_censored", metric.Count, lower, "1 if the run or its deadline is too short for requests to starve, so that the starved share is undefined, else 0",
 		ofStarvation(func(k *Class) int { return map[bool]int{true: 1}[k.Starvation.Censored] })),
-	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
-		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).ofRequests(),
+	define(metric.StarvedByAttempts, metric.Share, lower, "share of requests over --starvation-attempts, in the transaction class where it is largest",
+		ofWorstClass(metric.StarvedByAttempts).onlyIf(hasStarvation)).ofRequests(),
 	defineTotal(metric.StarvedCount, lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).unless(starvedCensored).notInCSV(),
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),
@@ -122,7 +126,7 @@ var runMetrics = []Definition{
 	define("attempts_per_s", metric.Rate, neither, "finished attempts per virtual second", ofRun(func(r *Result) float64 { return r.AttemptsPerS })).titled("attempt rate"),
 	define("aborts_per_commit", metric.Number, lower, "aborted attempts / committed requests; may exceed 1", ofRun(func(r *Result) float64 { return r.AbortsPerCommit })).sampledIf(hasCommits),
 	define("wasted_work", metric.Share, lower, "CPU and disk time of aborted attempts, as a share of that of all attempts", ofNodes(func(r *Result) float64 { return r.WastedWork })),
-	StarvedOverallMetric,
+	StarvedOverallMetric, LateOverallMetric,
 	define("longest_wait_ns", metric.Time, lower, "longest time a client waited without a commit", ofRun(func(r *Result) int64 { return r.LongestWaitNS })),
 	define("oldest_unfinished_ns", metric.Time, lower, "age of the oldest unfinished request", ofRun(func(r *Result) int64 { return r.OldestNS })).notInCSV(),
 	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client, in a closed loop: 1 if all n clients commit equally often, and 1/n if only one commits", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),

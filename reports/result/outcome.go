@@ -138,7 +138,9 @@ func (r *Result) Hides(m metric.Metric) outcome.Outcome {
 	}
 	affects := func(late *Class) bool {
 		noticeable := float64(late.Starvation.OverThreshold) > outcome.MaxFailed*float64(r.Requests())
-		return late == k || m.OfWorstClass() || m.Class == metric.All && noticeable
+		isLateInGroup := func(c ClassCounts) bool { return c.Name == late.Name && 2*c.Late > c.Requests }
+		return late == k || m.OfWorstClass() || m.TakesWorstClass() && slices.ContainsFunc(k.ByClass, isLateInGroup) ||
+			m.Class == metric.All && noticeable
 	}
 	switch {
 	case r.Verdict.NoProgress():

@@ -132,7 +132,7 @@ type Result struct {
 	Attempts      Attempts  `json:"attempts"`
 	Starved       float64   `json:"starved"` // share of all requests; see StarvedMetric for the share that is shown and judged
 	StarvedCount  uint64    `json:"starved_count"`
-	Late          *float64  `json:"late,omitempty"`   // share of all requests; nil before version 0.3
+	Late          *float64  `json:"late,omitempty"`   // share of all requests, see LateMetric; nil before version 0.3
 	StarvedBy     []Starved `json:"starved_requests"` // the slowest starved requests
 	LongestWaitNS int64     `json:"longest_wait_ns"`
 	Fairness      Fairness  `json:"fairness"`
@@ -328,10 +328,13 @@ type Class struct {
 	Starved       uint64            `json:"starved"`              // the number (not the share) of starved requests
 	StarvedAborts map[string]uint64 `json:"starved_aborts"`       // the aborts of the starved requests, by reason
 	Starvation    *Starvation       `json:"starvation,omitempty"` // the threshold and the causes of starvation; since version 0.3
-	AttemptsDone  uint64            `json:"attempts_done"`        // finished attempts
-	Aborted       uint64            `json:"aborted_attempts"`     // aborted attempts
-	AbortRatio    float64           `json:"abort_ratio"`          // aborted attempts / (aborted + committed attempts)
-	Aborts        map[string]uint64 `json:"aborts"`               // aborted attempts by reason
+	// ByClass is set in a zone, a locality or a phase, and counts its requests by transaction class if the workload has
+	// several; since version 0.12.
+	ByClass      []ClassCounts     `json:"by_class,omitempty"`
+	AttemptsDone uint64            `json:"attempts_done"`    // finished attempts
+	Aborted      uint64            `json:"aborted_attempts"` // aborted attempts
+	AbortRatio   float64           `json:"abort_ratio"`      // aborted attempts / (aborted + committed attempts)
+	Aborts       map[string]uint64 `json:"aborts"`           // aborted attempts by reason
 	// OpsMean is the mean number of operations of a committed transaction. A read-modify-write counts as two.
 	OpsMean     float64   `json:"ops_mean"`
 	Attempts    Attempts  `json:"attempts"`        // attempts per committed request

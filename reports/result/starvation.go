@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/reports/analysis/metric"
-	"interleave/reports/analysis/stats"
 )
 
 // Threshold is the response time beyond which a request of one class is late.
@@ -79,29 +78,6 @@ func lateCount(k *Class) uint64 {
 
 // HasClasses reports whether the workload has several transaction classes.
 func (r *Result) HasClasses() bool { return len(r.Classes) > 1 }
-
-// starvedOf returns the starved share of k. That of the whole run is the largest of any transaction class, so that a class
-// cannot hide by being rare.
-func (r *Result) starvedOf(k *Class) (share float64) {
-	if k.Name != metric.All {
-		return stats.Ratio(k.Starved, k.Requests())
-	}
-	if !r.HasClasses() {
-		return r.Starved
-	}
-	for i := range r.Classes {
-		share = max(share, stats.Ratio(r.Classes[i].Starved, r.Classes[i].Requests()))
-	}
-	return share
-}
-
-// starvedInterval is unknown if there are several classes, because a run's batches do not distinguish them.
-func (r *Result) starvedInterval() Interval {
-	if r.HasClasses() {
-		return orUnknown(nil)
-	}
-	return orUnknown(r.Confidence.Starved)
-}
 
 // starvedCensored reports whether the run was too short to count the starved requests of k.
 func starvedCensored(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Censored }

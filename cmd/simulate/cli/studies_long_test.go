@@ -176,7 +176,7 @@ var studies = []checked{
 		}},
 		{"more of them exceed", 1.5, 3, func(o outcome) float64 {
 			late := func(protocol string) float64 {
-				share, _ := metric.Mean(result.KnownMetrics().MustParse("late"), o.entry(protocol+" retry=fixed", "").Runs)
+				share, _ := metric.Mean(result.KnownMetrics().MustParse("late_overall"), o.entry(protocol+" retry=fixed", "").Runs)
 				return share
 			}
 			return late("polaris") / late("silo")

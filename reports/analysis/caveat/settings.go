@@ -26,8 +26,17 @@ func OfLead(leader Side, behind, all []Side) List {
 			return !leader.chose(setting) || !leader.gainsBy(setting, rival) || !rival.lacks(setting, leader, all)
 		})
 		advice := equalizing(leader, all)
-		if leader.chose(fullReplication) && leader.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil && !leader.sameProtocol(rival) {
+		isAsync := leader.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil
+		if isAsync && (leader.chose(fullReplication) && !leader.sameProtocol(rival) || leader.derives(fullReplication)) {
 			advantages, advice = append(advantages, fullReplication), advice.Set(fullReplication, "sync")
+		}
+		if leader.hasFewerReplicas(rival) {
+			advantages = append(advantages, "replicas")
+			for _, setting := range replicaSettings {
+				if leader.derives(setting) && leader.valueOf(setting) != rival.valueOf(setting) {
+					advice = advice.Set(setting, rival.valueOf(setting))
+				}
+			}
 		}
 		if len(advantages) > 0 {
 			return List{{Kind: UnequalSettings, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(advantages, ","), Advice: advice}}
@@ -51,6 +60,22 @@ func (s Side) gainsBy(setting string, rival Side) bool {
 }
 
 const fullReplication = "full-replication"
+
+// replicaSettings decide the number of replicas.
+var replicaSettings = []string{"replication", "replicas"}
+
+// hasFewerReplicas reports whether s is less durable than a rival, unless the number of replicas is what the user compares.
+// That is so if a sweep, a search or named rows vary it for one protocol.
+func (s Side) hasFewerReplicas(rival Side) bool {
+	own := runset.Replicas(s.Runs[0])
+	isCompared := s.sameProtocol(rival) && !slices.ContainsFunc(replicaSettings, s.derives)
+	return 0 < own && own < runset.Replicas(rival.Runs[0]) && !isCompared
+}
+
+// derives reports whether the spec makes a setting depend on others, so that the name of the side does not show it.
+func (s Side) derives(setting string) bool {
+	return slices.Contains(s.Runs[0].ConditionalSettings, setting)
+}
 
 // equalizing returns settings that all sides accept, and under which none has chosen a value that another lacks. They
 // are the leader's where possible.

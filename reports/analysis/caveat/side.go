@@ -151,8 +151,12 @@ func (s Side) overload(state steady.State) List {
 	if symptom == outcome.LateClass {
 		c.Group = runs[0].LateClasses()[0].Name
 	}
+	late := &result.LateMetric
+	if c.Group == "" && runs[0].HasClasses() {
+		late, c.Metric = &result.LateOverallMetric, metric.LateOverall
+	}
 	for _, r := range runs {
-		c.Value += result.LateMetric.Value(r, cmp.Or(c.Group, metric.All)) / float64(len(runs))
+		c.Value += late.Value(r, cmp.Or(c.Group, metric.All)) / float64(len(runs))
 	}
 	if t := groupIn(runs[0], c.Group).Starvation.Threshold; t != nil {
 		c.ThresholdNS = t.AfterNS

@@ -11,7 +11,7 @@ import (
 )
 
 // countsVictims has the metrics that count a slow request once, however long it waits.
-var countsVictims = []string{metric.Starved, metric.StarvedOverall, metric.StarvedCount, metric.Late, "starved_by_attempts"}
+var countsVictims = []string{metric.Starved, metric.StarvedOverall, metric.StarvedCount, metric.Late, metric.LateOverall, metric.StarvedByAttempts}
 
 // muchLonger is the factor from which the longer waits of victims offset their smaller number.
 const muchLonger = 2
@@ -27,7 +27,7 @@ func OfVictims(m metric.Metric, s, rival Side) List {
 	}
 	c := Caveat{Kind: TradeOff, Side: s.Name, Rival: rival.Name}
 	if m.OfWorstClass() && s.Runs[0].HasClasses() {
-		c.Group = runset.WorstClass(s.Runs)
+		c.Group = runset.WorstClassIn(m, s.Runs)
 	} else if m.Class != metric.All {
 		c.Group = m.Class
 	}

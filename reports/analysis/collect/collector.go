@@ -128,8 +128,9 @@ type classStats struct {
 	undecided     bool   // see the delay of that name
 	cutOff        uint64 // the requests that were abandoned before it could show whether they starve
 	starvation    result.Starvation
-	starvedAborts tally.Aborts // the aborts of all attempts of the starved requests
-	committedOps  uint64       // the operations of the attempts that committed
+	byClass       []result.ClassCounts // nil unless this is a zone, a locality or a phase, and has requests of a workload with several classes
+	starvedAborts tally.Aborts         // the aborts of all attempts of the starved requests
+	committedOps  uint64               // the operations of the attempts that committed
 	latency       histogram
 	attempts      histogram
 	parts         wire.Parts

@@ -236,6 +236,7 @@ func (c *Collector) groupResults(groups []classStats, names []string) (all []res
 
 func (c *Collector) groupResult(s *classStats, name string) result.Class {
 	k := c.resultWithHistograms(s, name)
+	k.ByClass = s.byClass
 	if c.cfg.Thresholds != nil {
 		k.Starvation = c.withCause(s.starvation)
 	}

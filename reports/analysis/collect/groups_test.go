@@ -88,3 +88,36 @@ func TestTotalsOverClasses(t *testing.T) {
 		t.Errorf("broken: %+v", r.Laws)
 	}
 }
+
+func TestGroupsCountEachClass(t *testing.T) {
+	c := New(Config{
+		Classes: []string{"short", "long"}, Clients: 4, StarvationAttempts: 3, Thresholds: []result.Threshold{{AfterNS: 100}, {AfterNS: 100}},
+		ClientZones: []string{"east", "west"}, ZoneOf: []uint8{0, 0, 0, 1}, Locality: lastIsMultiHome{},
+		Phases: []Phase{{Name: "calm", To: 1000}, {Name: "sale", From: 1000, To: 2000}},
+	})
+	c.RequestEnded(&client.RequestRecord{Class: 1, Attempts: 1, End: 500})
+	c.ResetWindow(500)
+	for _, r := range []client.RequestRecord{
+		{Attempts: 1, Arrival: 600, End: 610},
+		{Class: 1, Attempts: 4, Arrival: 1100, End: 1110},
+		{Class: 1, Client: 3, Attempts: 1, Arrival: 1100, End: 1300},
+	} {
+		c.RequestEnded(&r)
+	}
+	r := c.Finish(2000, []Open{{Request: 5, Arrival: 1990}})
+	for group, want := range map[string][2][4]uint64{ // order: independent cases
+		"phase:calm": {{1, 0, 0, 0}, {}},
+		"phase:sale": {{1, 0, 0, 0}, {2, 1, 1, 1}},
+		"zone:east":  {{2, 0, 0, 0}, {1, 0, 0, 1}},
+		"zone:west":  {{}, {1, 1, 1, 0}},
+		"multi-home": {{}, {1, 1, 1, 0}},
+	} {
+		var got [2][4]uint64
+		for i, k := range r.MeasuredClass(group).ByClass {
+			got[i] = [4]uint64{k.Requests, k.Starved, k.Late, k.ByAttempts}
+		}
+		if got != want {
+			t.Errorf("%s: requests, starved, late and over the attempts are %v, want %v", group, got, want)
+		}
+	}
+}

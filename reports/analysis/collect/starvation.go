@@ -52,6 +52,13 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 	if s.attempts > c.cfg.StarvationAttempts {
 		one.ByAttempts = 1
 	}
+	if len(c.classes) > 1 {
+		for _, group := range [...]*classStats{c.zoneOf(s.client), locality, c.phases.of(s.arrival)} {
+			if group != nil {
+				c.countInClass(group, s, d, one.ByAttempts)
+			}
+		}
+	}
 	if d == inTime && one.ByAttempts == 0 {
 		return
 	}
@@ -91,6 +98,24 @@ func (c *Collector) countStarvation(s *slowRequest, d delay, locality *classStat
 		if d == starved {
 			group.addStarved(c.abortsOf(s))
 		}
+	}
+}
+
+// countInClass counts a request under its class within a group.
+func (c *Collector) countInClass(group *classStats, s *slowRequest, d delay, byAttempts uint64) {
+	if group.byClass == nil {
+		for _, name := range c.cfg.Classes {
+			group.byClass = append(group.byClass, result.ClassCounts{Name: name})
+		}
+	}
+	counts := &group.byClass[s.class]
+	counts.Requests++
+	counts.ByAttempts += byAttempts
+	if d >= late {
+		counts.Late++
+	}
+	if d == starved {
+		counts.Starved++
 	}
 }
 

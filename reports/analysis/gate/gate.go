@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/percentile"
@@ -35,8 +36,11 @@ const EndedTooSoon = outcome.NoRecovery | tooFewRequests
 const tooFewRequests = outcome.TooShort | outcome.Trend | outcome.ShortWindow
 
 // Judge tests one run against a bound. An undefined value misses it. If the value alone would meet the bound, Judge also
-// returns the reason that keeps it from doing so.
+// returns the reason that keeps it from doing so. A class that never ran can neither meet nor miss a bound.
 func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
+	if neverRan(c.Metric.Class, r) {
+		return Inconclusive, Reason{Finding: string(caveat.NeverRan)}
+	}
 	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
 		return Missed, Reason{}
 	}
@@ -50,6 +54,12 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 	default:
 		return Missed, why
 	}
+}
+
+func neverRan(class string, r *result.Result) bool {
+	k := r.MeasuredClass(class)
+	return k != nil && k.Requests() == 0 &&
+		slices.ContainsFunc(caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Only(caveat.NeverRan), func(c caveat.Caveat) bool { return c.Group == k.Name })
 }
 
 // SeedSuffices reports whether a run that meets a bound needs no other seeds beside it. The length of an outage depends on
@@ -86,7 +96,7 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	if c := censoringOf(m); c != 0 && k != nil {
 		return c.bias(r, k)
 	}
-	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && m.Name != metric.Late {
+	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && !m.CountsLate() {
 		return hidden
 	}
 	// A client that is shut out would have sent its share of the requests.

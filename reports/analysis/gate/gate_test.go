@@ -127,3 +127,40 @@ func TestAnAutomaticLengthThatIsTooShortWithholdsALead(t *testing.T) {
 		}
 	}
 }
+
+func judged(t *testing.T, bound string, r *result.Result) Verdict {
+	t.Helper()
+	all, err := metric.Threshold.Parse(result.KnownMetrics(), bound)
+	if err != nil {
+		t.Fatal(err)
+	}
+	verdict, _ := Judge(all[0], r)
+	return verdict
+}
+
+func TestStoredGroupMayHideARareClass(t *testing.T) {
+	r := fake.RareClassStarves("")[1]
+	r.Zones = &result.Zones{Clients: []result.Class{{Name: "east", Committed: 1000, Starved: 10}, {Name: "west", Committed: 1000}}}
+	for bound, want := range map[string]Verdict{ // order: independent cases
+		"zone:east.starved < 5%": Inconclusive, "zone:east.starved < 0.5%": Missed, "zone:east.starved > 0.5%": Met,
+		"zone:east.starved_overall < 5%": Met, "zone:west.starved < 5%": Met,
+	} {
+		if got := judged(t, bound, r); got != want {
+			t.Errorf("%s: verdict %d, want %d", bound, got, want)
+		}
+	}
+}
+
+func TestClassThatNeverRanDecidesNoBound(t *testing.T) {
+	r := run("", 1000, 0)
+	inPilot := &result.Starvation{Threshold: &result.Threshold{UncontendedNS: 1}}
+	r.Classes = append(r.Classes, result.Class{Name: "rare", Starvation: inPilot}, result.Class{Name: "weightless"})
+	for bound, want := range map[string]Verdict{ // order: independent cases
+		"p99 < 1s": Inconclusive, "rare.p99 < 1s": Inconclusive, "rare.throughput > 1": Inconclusive, "rare.starved < 1%": Inconclusive,
+		"p99 < 1ms": Missed, "weightless.p99 < 1s": Missed,
+	} {
+		if got := judged(t, bound, r); got != want {
+			t.Errorf("%s: verdict %d, want %d", bound, got, want)
+		}
+	}
+}

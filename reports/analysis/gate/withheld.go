@@ -23,12 +23,15 @@ type Claim struct {
 
 // Reason says why an answer is withheld. It is zero if the answer stands.
 type Reason struct {
-	Finding string          // the kind of a critical finding: that of a caveat or a note, or Incomplete
+	Finding string          // the kind of a critical finding: that of a caveat or a note, Incomplete or PooledClasses
 	Bias    outcome.Outcome // the symptoms by which the value looks better than the runs are
 }
 
 // Incomplete is the kind of the finding that runs of a comparison are missing.
 const Incomplete = "incomplete"
+
+// PooledClasses is the kind of the finding that a stored share may hide a rare class; see result.Result.PoolsClasses.
+const PooledClasses = "classes-pooled-by-an-earlier-release"
 
 // Stands reports whether there is no reason to withhold the answer.
 func (r Reason) Stands() bool { return r == Reason{} }
@@ -108,6 +111,9 @@ func (c Claim) finding() string {
 	for _, r := range c.Side.Runs {
 		if r.MissingRuns() > 0 {
 			return Incomplete
+		}
+		if !c.High && r.PoolsClasses(c.Metric) {
+			return PooledClasses
 		}
 		if at := slices.IndexFunc(r.NoteDetails, isCritical); at >= 0 {
 			return string(r.NoteDetails[at].Kind)

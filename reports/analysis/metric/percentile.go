@@ -66,7 +66,7 @@ func (m Metric) FormatUndefined() string {
 	if m.Name == Makespan {
 		return "undefined (a warm-up, or a limit on the requests or the duration, cut the workload short)"
 	}
-	if m.Name == Starved || m.Name == StarvedOverall || m.Name == Late || m.Name == ShutOut {
+	if m.Name == Starved || m.Name == StarvedOverall || m.CountsLate() || m.Name == ShutOut {
 		return "undefined (no requests, or too short a run or deadline)"
 	}
 	if m.Name == Missed {

@@ -19,12 +19,14 @@ const ConclusiveRounds = 400
 
 // The names of the metrics that count starved, late or failed requests.
 const (
-	Starved        = "starved"
-	StarvedOverall = "starved_overall"
-	StarvedCount   = "starved_count"
-	ShutOut        = "shut_out"
-	Late           = "late"
-	Failed         = "failed"
+	Starved           = "starved"
+	StarvedOverall    = "starved_overall"
+	StarvedCount      = "starved_count"
+	ShutOut           = "shut_out"
+	Late              = "late"
+	LateOverall       = "late_overall"
+	StarvedByAttempts = "starved_by_attempts"
+	Failed            = "failed"
 )
 
 // CountsStarved reports whether m is the share or the number of starved requests.
@@ -33,8 +35,16 @@ func (m Metric) CountsStarved() bool {
 	return name == Starved || name == StarvedOverall || name == StarvedCount
 }
 
-// OfWorstClass reports whether the value of m is that of the transaction class in which it is largest.
-func (m Metric) OfWorstClass() bool { return m.Name == Starved && m.Class == All }
+// CountsLate reports whether m is a share of late requests.
+func (m Metric) CountsLate() bool { return m.Name == Late || m.Name == LateOverall }
+
+// TakesWorstClass reports whether m, for requests of several transaction classes, is the largest value of any of them.
+func (m Metric) TakesWorstClass() bool {
+	return m.Name == Starved || m.Name == Late || m.Name == StarvedByAttempts
+}
+
+// OfWorstClass reports whether m TakesWorstClass, and is about all requests of a run.
+func (m Metric) OfWorstClass() bool { return m.TakesWorstClass() && m.Class == All }
 
 // ThresholdsPerRun is the minimum length of a run with its warm-up, in multiples of the starvation threshold. In a shorter
 // run, most requests arrive too late to reach the threshold.

@@ -181,13 +181,8 @@ func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) cave
 	return caveat.List{own.behind(other, caveat.HiddenGroup, ByStarved.Metric())}
 }
 
-// requests returns the size, over all seeds, of the group by which v is ranked.
-func (v *Variant) requests() (n float64) {
-	for _, r := range v.Runs {
-		n += float64(r.MeasuredClass(v.By.Metric().Class).Requests())
-	}
-	return n
-}
+// requests returns the number of requests, over all seeds, on which v's value rests.
+func (v *Variant) requests() float64 { return float64(runset.RequestsOf(v.By.Metric(), v.Runs)) }
 
 // LongerWaits returns a trade-off for each rival that has more victims than v by their metric, but much shorter waits.
 func (v *Variant) LongerWaits(rivals ...Variant) (all caveat.List) {

@@ -1,7 +1,6 @@
 package rank
 
 import (
-	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
@@ -18,7 +17,7 @@ func (v *Variant) TooShort() bool { return v.Ranked() && v.State().Has(outcome.T
 // starved share. Its value could then be anything.
 func (v *Variant) LacksSamples() bool {
 	m := v.By.Metric()
-	censored := (m.CountsStarved() || m.Name == metric.Late) && runset.StarvedUndefined(m.Class, v.Runs...)
+	censored := (m.CountsStarved() || m.CountsLate()) && runset.StarvedUndefined(m.Class, v.Runs...)
 	return v.Exclusion() == Undefined && !v.UpperBound() && (m.NeedsHistogram() || censored)
 }
 

@@ -34,7 +34,7 @@ type Standing struct {
 	// Finding is the kind of the critical finding, if the outcome is Withheld.
 	Finding string
 
-	claims []gate.Claim // of the variants whose values lead, even if that lead is withheld
+	claims []gate.Claim // of the variants whose values lead, even if that lead is withheld or untested
 }
 
 // Standing tests the contender with the best value against each of the others.
@@ -58,6 +58,9 @@ func (conf *Configuration) Standing() Standing {
 			leaders = 0
 		}
 		s.Leaders, s.Others = all[:leaders], all[leaders:] // ranked variants come first in both lists
+		if s.Outcome == Untested && s.claims == nil && conf.faulted() {
+			s.claims = apparentLead(rivals)
+		}
 	}
 	return s
 }
@@ -95,6 +98,17 @@ func claimsOf(leaders, behind []Variant) (all []gate.Claim) {
 		all = append(all, c)
 	}
 	return all
+}
+
+// apparentLead returns the claim that a reader takes from one seed with faults, whose values have no confidence
+// interval however long the runs are: that the first variant beats those from which it differs.
+func apparentLead(rivals []Variant) []gate.Claim {
+	top := &rivals[0]
+	isBehind := func(v Variant) bool { return top.Differs(&v) && !(top.Value.Known() && v.Value.Known()) }
+	behind := slices.DeleteFunc(slices.Clone(rivals[1:]), func(v Variant) bool { return !isBehind(v) })
+	c := top.claim(behind...)
+	c.Level = sidesOf(slices.DeleteFunc(slices.Clone(rivals[1:]), isBehind))
+	return []gate.Claim{c}
 }
 
 // gated returns what remains of an outcome after the gate has judged the claims of its leaders. top has the best value.

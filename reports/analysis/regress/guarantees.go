@@ -2,10 +2,10 @@ package regress
 
 import (
 	"slices"
-	"strconv"
 
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
+	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -23,7 +23,7 @@ func (rep *Report) checkGuarantees(pairs []pair) {
 		f.Caveat = c
 		rep.Findings = append(rep.Findings, f)
 	}
-	if copies := [2]int{copiesOf(old.Runs[0]), copiesOf(new.Runs[0])}; 0 < copies[1] && copies[1] < copies[0] {
+	if copies := [2]int{runset.Replicas(old.Runs[0]), runset.Replicas(new.Runs[0])}; 0 < copies[1] && copies[1] < copies[0] {
 		f := newFinding(FewerCopies, new.Runs...)
 		f.Copies = copies
 		rep.Findings = append(rep.Findings, f)
@@ -48,15 +48,6 @@ func losesLevel(p pair) bool {
 		was = min(was, history.Serializable)
 	}
 	return !is.Implies(was)
-}
-
-// copiesOf returns the number of replicas of a shard, or 0 if the result does not say.
-func copiesOf(r *result.Result) int {
-	if r.Setting("replication") == "none" {
-		return 1
-	}
-	replicas, _ := strconv.Atoi(r.Setting("replicas"))
-	return replicas
 }
 
 // newAnomalies returns the kinds of anomalies that only the new runs have. If the old runs show that they have no

@@ -174,9 +174,12 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 	})
 	for _, m := range metrics {
 		starves := func(p pair) bool { return m.requestsIn(p.old).Starved+m.requestsIn(p.new).Starved > 0 }
+		poolsOneSide := func(p pair) bool {
+			return p.old.PoolsClasses(m.id) && m.requestsIn(p.new).ByClass != nil || p.new.PoolsClasses(m.id) && m.requestsIn(p.old).ByClass != nil
+		}
 		switch starvation := nameInGroups(m.id) == metric.Starved; {
 		case starvation && !slices.ContainsFunc(pairs, starves):
-		case starvation && redefined:
+		case starvation && (redefined || slices.ContainsFunc(pairs, poolsOneSide)):
 			changes = append(changes, Change{Metric: m, Assessment: DefinitionsDiffer})
 		default:
 			changes = append(changes, m.change(pairs))

@@ -43,7 +43,7 @@ type Judgement struct {
 	distance    float64 // from the bound
 }
 
-// CheckThreshold tests runs against a threshold. A run whose value is undefined misses it, and so does one that
+// CheckThreshold tests runs against a threshold. gate.Judge decides, but a run misses it if it
 // stands in for a peak that does not exist. Availability metrics apply only to runs with a fault plan, and the
 // missed share only to those with deadlines.
 func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdCheck) {
@@ -71,13 +71,13 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 
 func judge(t metric.Comparison, r *result.Result, oneSeed bool) Judgement {
 	v, defined := t.Metric.Of(r)
-	if !defined || r.Peak != nil && r.Peak.Shape == result.PeakNone {
+	if r.Peak != nil && r.Peak.Shape == result.PeakNone {
 		return Judgement{Run: r, Verdict: gate.Missed, distance: math.Inf(1)}
 	}
-	j := Judgement{Run: r, Value: v, Defined: true, distance: math.Abs(v - t.Bound)}
+	j := Judgement{Run: r, Value: v, Defined: defined, distance: math.Abs(v - t.Bound)}
 	j.Verdict, j.Reason = gate.Judge(t, r)
 	switch {
-	case !j.Stands():
+	case !defined, !j.Stands():
 		j.distance = math.Inf(1)
 	case j.Verdict == gate.Met && oneSeed && !gate.SeedSuffices(t, r):
 		j.Verdict, j.Reason = gate.Inconclusive, gate.Reason{Finding: string(caveat.OneSeed)}

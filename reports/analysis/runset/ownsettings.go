@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/settingtable"
+	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
 	"interleave/reports/result"
 )
@@ -73,8 +75,8 @@ func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
 	return one && !splits(row.Name, row.RequiredSettings(), s.Results)
 }
 
-// Qualifier returns the suffix for the name of a protocol that runs stored procedures, or replicates asynchronously,
-// while others do not. Otherwise it returns "".
+// Qualifier returns the suffix for the name of a protocol that runs stored procedures, replicates asynchronously or
+// has fewer replicas, while others do not. Otherwise it returns "".
 func (s *Set) Qualifier(r *result.Result) string {
 	if all := s.Qualifiers(r); all != nil {
 		return " (" + strings.Join(all, ", ") + ")"
@@ -90,5 +92,29 @@ func (s *Set) Qualifiers(r *result.Result) (all []string) {
 	if s.mixesDurability && r.RegionLoss != nil {
 		all = append(all, "async")
 	}
+	if n := Replicas(r); 0 < n && n < s.mostReplicas {
+		all = append(all, units.Plural(n, "replica"))
+	}
 	return all
+}
+
+// Replicas returns the number of replicas of a shard, or 0 if the result does not say.
+func Replicas(r *result.Result) int {
+	if r.Setting("replication") == "none" {
+		return 1
+	}
+	replicas, _ := strconv.Atoi(r.Setting("replicas"))
+	return replicas
+}
+
+// findMostReplicas sets mostReplicas.
+func (s *Set) findMostReplicas() {
+	followsProtocol := func(setting string) bool {
+		return s.IsConditional(setting) && !splits(setting, []string{"protocol"}, s.Results)
+	}
+	if followsProtocol("replicas") || followsProtocol("replication") && !s.Varies("replicas") {
+		for _, r := range s.Results {
+			s.mostReplicas = max(s.mostReplicas, Replicas(r))
+		}
+	}
 }

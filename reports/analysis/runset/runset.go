@@ -24,6 +24,8 @@ type Set struct {
 	mixesLogic bool // some protocols run stored procedures, by their own default, and others do not
 	// mixesDurability says that some runs replicate synchronously, and that no label tells them from any others.
 	mixesDurability bool
+	// mostReplicas is the largest number of replicas if the spec derives it from the protocol, and otherwise 0.
+	mostReplicas int
 }
 
 // New determines which settings vary among the results, other than the ignored ones.
@@ -59,6 +61,7 @@ func New(results []*result.Result, ignored ...string) *Set {
 		s.Covarying = append(s.Covarying, "backoff-max")
 	}
 	s.findCovarying()
+	s.findMostReplicas()
 	s.mixesLogic = s.variesOnlyByProtocol("logic")
 	s.mixesDurability = !s.Varies("full-replication") && slices.ContainsFunc(results, func(r *result.Result) bool { return r.RegionLoss == nil })
 	return s
@@ -133,7 +136,7 @@ func (s *Set) DerivedDefault(name string) bool {
 	}
 	regional := slices.Contains([]string{"network", "clients", "shards", "machines", "replicas"}, name) &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Regions == "" })
-	return (slices.Contains([]string{"requests", "warmup", "extend", "backoff-max", "admission-order"}, name) || regional) &&
+	return (slices.Contains([]string{"requests", "warmup", "extend", "backoff-max", "admission-order", "max-open"}, name) || regional) &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || r.Settings().WasGiven(name) })
 }
 

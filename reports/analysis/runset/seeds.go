@@ -131,32 +131,48 @@ func WindowBias(m *metric.Metric, class string, sides ...[]*result.Result) (bias
 	return bias
 }
 
+// RequestsOf returns the number of requests in the runs on which the value of m rests.
+func RequestsOf(m metric.Metric, runs []*result.Result) uint64 {
+	requests, _ := countRequests(&m, m.Class, runs)
+	return requests
+}
+
 // countRequests returns the number of requests of which m is a share, and the number of unfinished ones that it may count.
 func countRequests(m *metric.Metric, class string, runs []*result.Result) (requests, atEnd uint64) {
-	if m.Name == metric.Starved && class == metric.All && len(runs) > 0 && runs[0].HasClasses() {
-		class = cmp.Or(WorstClass(runs), rarestClass(runs[0]))
+	worst := ""
+	if inGroup := *m; m.TakesWorstClass() && len(runs) > 0 {
+		inGroup.Class = class
+		worst = cmp.Or(WorstClassIn(inGroup, runs), rarestClass(runs[0], class))
+	}
+	if class == metric.All {
+		class = cmp.Or(worst, class)
 	}
 	for _, r := range runs {
 		k := cmp.Or(r.MeasuredClass(class), &result.Class{})
+		n := k.Requests()
 		_, unfinished := k.LateRequests()
 		if m.CountsStarved() && k.Starvation != nil {
 			unfinished = k.Starvation.Unfinished
 		}
-		requests += k.Requests()
+		if at := slices.IndexFunc(k.ByClass, func(c result.ClassCounts) bool { return c.Name == worst }); at >= 0 {
+			n = k.ByClass[at].Requests
+			unfinished = min(unfinished, k.ByClass[at].Late) // A group does not divide its unfinished requests by class.
+		}
+		requests += n
 		atEnd += unfinished
 	}
 	return requests, atEnd
 }
 
-// rarestClass returns the transaction class with the fewest requests, among those that have any.
-func rarestClass(r *result.Result) string {
-	class, fewest := metric.All, r.Requests()
-	for _, k := range r.Classes {
-		if n := k.Requests(); 0 < n && n < fewest {
-			class, fewest = k.Name, n
+// rarestClass returns the transaction class with the fewest requests in a group, among several that have any, or "".
+func rarestClass(r *result.Result, group string) string {
+	var rarest result.ClassCounts
+	for _, c := range r.ClassesIn(r.MeasuredClass(group)) {
+		if c.Requests > 0 && (rarest.Requests == 0 || c.Requests < rarest.Requests) {
+			rarest = c
 		}
 	}
-	return class
+	return rarest.Name
 }
 
 // Groups names the groups of requests that a total can hide: the transaction classes, the client zones and the phases, if there are

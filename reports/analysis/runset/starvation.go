@@ -82,15 +82,28 @@ func MixedRules(runs []*result.Result) bool {
 
 // WorstClass returns the transaction class with the largest starved share in runs that differ only in their seeds, or "" if
 // no request starved.
-func WorstClass(runs []*result.Result) (class string) {
-	worst := 0.0
-	for _, k := range runs[0].Classes {
-		sum := 0.0
-		for _, r := range runs {
-			sum += result.StarvedMetric.Value(r, k.Name)
+func WorstClass(runs []*result.Result) string {
+	if only := runs[0].Classes; len(only) == 1 && slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Starved > 0 }) {
+		return only[0].Name
+	}
+	return WorstClassIn(result.StarvedMetric.Metric, runs)
+}
+
+// WorstClassIn returns the transaction class that gives m its value in runs that differ only in their seeds. It returns
+// "" if that value is 0, or is not the largest of several.
+func WorstClassIn(m metric.Metric, runs []*result.Result) (class string) {
+	if !m.TakesWorstClass() {
+		return ""
+	}
+	sums := map[string]float64{}
+	for _, r := range runs {
+		for _, c := range r.ClassesIn(r.MeasuredClass(m.Class)) {
+			sums[c.Name] += c.Share(m.Name)
 		}
-		if sum > worst {
-			class, worst = k.Name, sum
+	}
+	for _, k := range runs[0].Classes {
+		if sums[k.Name] > sums[class] {
+			class = k.Name
 		}
 	}
 	return class

@@ -68,6 +68,7 @@ var advantages = map[string]string{
 	"write-path":  "sends its writes with the commit request",
 	"pipeline":    "sends operations without waiting for earlier ones",
 	"shards":      "has a single shard",
+	"replicas":    "keeps fewer replicas of its data",
 
 	"full-replication": "commits without waiting for another region",
 }
@@ -85,6 +86,9 @@ func overloaded(c statement) string {
 		return unrecovered(c) + "; lower the load"
 	}
 	text := c.side + enclosed(", ", c.group, "") + ", " + units.Share(c.Value) + " late"
+	if c.Metric == metric.LateOverall {
+		text += " overall"
+	}
 	if c.ThresholdNS > 0 {
 		text += " " + prose.Unbroken("(over "+units.Time(c.ThresholdNS)+")")
 	}

@@ -112,9 +112,9 @@ func RowCells(row *result.Row) []string {
 }
 
 // OnRequest reports whether CSV gains a metric if it is named. That holds for any percentile, the makespan, the late
-// and failed shares, the overall starved share and the clients that are shut out.
+// and failed shares, the overall shares and the clients that are shut out.
 func OnRequest(m metric.Metric) bool {
-	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.Failed, metric.StarvedOverall, metric.ShutOut}, m.Name)
+	return m.NeedsHistogram() || slices.Contains([]string{metric.Makespan, metric.Late, metric.LateOverall, metric.Failed, metric.StarvedOverall, metric.ShutOut}, m.Name)
 }
 
 // withRequested appends the metrics among named that are written on request, unless metrics has them.

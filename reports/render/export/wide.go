@@ -63,7 +63,7 @@ func wideCell(r *result.Result, name string) string {
 	}
 	d, _ := r.Definition(name)
 	v, present := d.Lookup(r)
-	if d.CountsStarved() || name == metric.Late { // The other columns have always had 0 for a value without data.
+	if d.CountsStarved() || d.CountsLate() { // The other columns have always had 0 for a value without data.
 		v, present = r.Measure(metric.All, name)
 	}
 	switch {

@@ -115,7 +115,7 @@ func (w Writer) OfRanking(c *rank.Comparison) (all List) {
 		all = append(all, Finding{Kind: openWinner, Severity: note.SeverityWarning, Text: text, Remedy: remedy})
 	}
 	class, undefined, unequal := metric.All, note.SeverityWarning, note.SeverityInfo
-	if m := c.By.Metric(); m.CountsStarved() || m.Name == metric.Late {
+	if m := c.By.Metric(); m.CountsStarved() || m.CountsLate() {
 		class, unequal = m.Class, note.SeverityWarning
 	} else if result.HasDeadlines(c.Results...) { // The missed share takes the place of the starved share.
 		undefined = note.SeverityInfo

@@ -97,7 +97,11 @@ func Hidden(m metric.Metric, runs ...*result.Result) string {
 // Biased words the symptom that makes a metric look better than a run is.
 func Biased(m metric.Metric, r *result.Result, by outcome.Outcome) string {
 	late := func(class string) string {
-		return "overloaded " + prose.Unbroken("("+units.Share(result.LateMetric.Value(r, class))+" late)")
+		share := units.Share(result.LateMetric.Value(r, class)) + " late"
+		if class == metric.All && r.HasClasses() {
+			share = units.Share(result.LateOverallMetric.Value(r, class)) + " late overall"
+		}
+		return "overloaded " + prose.Unbroken("("+share+")")
 	}
 	switch {
 	case by.Has(outcome.NoProgress):

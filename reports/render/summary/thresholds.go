@@ -23,7 +23,7 @@ import (
 const maxMissesListed = 20
 
 // CheckThresholds tests comparisons that every run must meet, and describes the
-// outcome in lines of at most width columns. A run misses a threshold if its value is undefined. The
+// outcome in lines of at most width columns. A run misses a threshold if its value is undefined, unless its class never ran. The
 // outcome is at best inconclusive if runs are missing. Availability metrics apply only to runs with a fault plan. The prediction
 // of a measured run is not tested.
 func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, width int) (text string, verdict gate.Verdict) {
@@ -106,6 +106,9 @@ func judgedValue(t metric.Comparison, j regress.Judgement) message.Message {
 	if o := j.Run.Outcome(); o != 0 && j.Verdict != gate.Met && slices.Contains([]string{"unsteady", "unstable", "overloaded", "collapsed"}, t.Metric.Name) {
 		return message.Text("the outcome is " + o.Kind())
 	}
+	if !j.Defined && j.Finding != "" {
+		return message.Text("no value: " + caveattext.MarkOf(j.Finding))
+	}
 	if !j.Defined {
 		return message.Text(t.Metric.FormatUndefined())
 	}
@@ -136,8 +139,8 @@ func formatBeside(t metric.Comparison, j regress.Judgement) string {
 		}
 		text += " (" + exact + ")"
 	}
-	if t.Metric.OfWorstClass() && j.Run.HasClasses() && j.Value > 0 {
-		text += " of class " + runset.WorstClass([]*result.Result{j.Run})
+	if worst := runset.WorstClassIn(t.Metric, []*result.Result{j.Run}); worst != "" {
+		text += " of class " + worst
 	}
 	return text
 }

@@ -97,7 +97,7 @@ func (t *trial) matchesClass(r spec.Run, res *result.Result, class string, k exa
 		}
 	}
 	stored := res.MeasuredClass(class)
-	got, _ := res.Measure(class, "late")
+	got, _ := res.Measure(class, metric.LateOverall)
 	if stored.Starvation.Censored { // The metric may be undefined, but the counts are exact.
 		got = float64(stored.Starvation.Late) / float64(stored.Requests())
 	}
