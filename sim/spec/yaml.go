@@ -155,6 +155,7 @@ func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 // Problems are the errors in several settings of a file.
 type Problems []error
 
+// Error has a line for each problem.
 func (p Problems) Error() string { return errors.Join(p...).Error() }
 
 // Unwrap returns the errors.

@@ -115,7 +115,10 @@ func describeError(err error) (message string, code int) {
 	case errors.As(err, &badInput) && (isUserBug || errors.As(badInput.Cause(), new(*calibrate.ColumnsError))): // These have several lines too.
 		return input.PrintableLines(err.Error()), exitBadInput
 	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &inFile):
-		return listProblems(err.Error(), inFile), exitBadInput
+		for _, problem := range inFile {
+			several = append(several, bad(causeOf(problem)))
+		}
+		return describeError(several)
 	case errors.As(err, &badInput):
 		return oneLine(err.Error()), exitBadInput
 	case errors.As(err, &interrupted):

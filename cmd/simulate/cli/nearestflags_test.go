@@ -92,11 +92,11 @@ func TestHelpDefinesATopic(t *testing.T) {
 
 func TestEachErrorOfASpecHasALine(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := os.WriteFile("a.yaml", []byte("clients: abc\nrf: 3\n"), 0o600); err != nil {
+	if err := os.WriteFile("a.yaml", []byte("clients: abc\nrf: 3\njobs: 2\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	_, errs, code := command(panics, "", "run", "--spec", "a.yaml")
-	want := regexp.MustCompile(`^simulate: a.yaml:1:10: clients: .*\nsimulate: a.yaml:2:1: .* "replicas"\?\n$`)
+	want := regexp.MustCompile(`^simulate: a.yaml:1:10: clients: .*\nsimulate: a.yaml:2:1: .* "replicas"\?\nsimulate: a.yaml:3:1: .* as --jobs\n$`)
 	if code != exitBadInput || !want.MatchString(errs) {
 		t.Errorf("exit %d:\n%s", code, errs)
 	}

@@ -18,20 +18,6 @@ type problems []error
 
 func (p problems) Error() string { return errors.Join(p...).Error() }
 
-// listProblems gives each problem of a spec file its own line. text is that of an error which wraps them.
-func listProblems(text string, inFile spec.Problems) string {
-	before, after, _ := strings.Cut(text, inFile.Error())
-	lines := make([]string, len(inFile))
-	for i, problem := range inFile {
-		lines[i] = before + problem.Error()
-	}
-	lines[len(lines)-1] += after
-	for i := range lines {
-		lines[i] = oneLine(lines[i])
-	}
-	return strings.Join(lines, "\nsimulate: ")
-}
-
 // withOtherProblems returns all the errors in the flags of c, of which err is the one that stopped the command. It checks
 // each flag separately, so it reports no error that merely follows from another.
 func withOtherProblems(c *cobra.Command, line commandLine, err error) error {

@@ -16,6 +16,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/shell"
+	"interleave/sim/spec"
 	"interleave/sim/spec/unknownfield"
 )
 
@@ -101,10 +102,17 @@ func flagError(c *cobra.Command, err error) error {
 	return bad(err)
 }
 
-// flagInSpecError adds a hint to err if a spec file has a key that is only a flag of c. Otherwise it returns nil.
+// flagInSpecError adds a hint to err if a spec file has a key that is only a flag of c. It may return nil if there is none.
 func flagInSpecError(c *cobra.Command, err error) error {
 	var badInput exit.InputError
 	var unknown *unknownfield.Error
+	if inFile, ok := errors.AsType[spec.Problems](causeOf(err)); ok {
+		var hinted spec.Problems
+		for _, problem := range inFile {
+			hinted = append(hinted, cmp.Or(flagInSpecError(c, bad(problem)), problem))
+		}
+		return bad(hinted)
+	}
 	if !errors.As(err, &badInput) || !errors.As(badInput.Cause(), &unknown) || c.Flags().Lookup(unknown.Name) == nil {
 		return nil
 	}

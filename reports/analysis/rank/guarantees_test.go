@@ -31,8 +31,8 @@ func TestLessDurableRowsCannotLead(t *testing.T) {
 	for _, c := range []struct {
 		setting, own, rivals, name, advice string
 	}{
-		{"replicas", "1", "3", "occ (1 replica)", "--replicas 3"},
-		{"replication", "none", "raft", "occ (1 replica)", "--replication raft"},
+		{"replicas", "1", "3", "occ (replicas 1)", "--replicas 3"},
+		{"replication", "none", "raft", "occ (replicas 1)", "--replication raft"},
 		{"full-replication", "async", "sync", "occ (async)", "--full-replication sync"},
 	} {
 		row := func(protocol string, rate float64, value string) *result.Result {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
 	"interleave/reports/result"
 )
@@ -93,7 +92,7 @@ func (s *Set) Qualifiers(r *result.Result) (all []string) {
 		all = append(all, "async")
 	}
 	if n := Replicas(r); 0 < n && n < s.mostReplicas {
-		all = append(all, units.Plural(n, "replica"))
+		all = append(all, "replicas "+strconv.Itoa(n))
 	}
 	return all
 }
