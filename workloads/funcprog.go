@@ -58,8 +58,11 @@ type FuncWorkload struct {
 	// Pause is how long a client pauses after a request, beside its think time; nil is not at all.
 	Pause func(c txnproto.ClassID, s *rng.Stream) time.Duration
 
-	embedder   txnproto.Workload // set by a built-in workload that overrides the initial rows
-	together   bool              // see Pipeline
+	embedder txnproto.Workload // set by a built-in workload that overrides the initial rows
+	// plan is set by a built-in workload whose operations all follow from a request's arguments. It appends them to ops
+	// at the start of an attempt. Body finds them in Tx.ops, and the programs are txnproto.Declarers.
+	plan       func(tx *Tx, ops []txnproto.Op) []txnproto.Op
+	together   bool // see Pipeline
 	draws      draws
 	coroutines coroutinePool
 }
@@ -136,17 +139,18 @@ type funcGenerator struct {
 
 // Next implements txnproto.Generator.
 func (g *funcGenerator) Next(recycled txnproto.Program) txnproto.Program {
-	p, ok := recycled.(*funcProgram)
-	c, conducts := recycled.(conductedProgram)
-	switch {
-	case ok:
-		p.abandon()
-	case conducts:
-		p = c.funcProgram
-		p.abandon()
+	var p *funcProgram
+	switch r := recycled.(type) {
+	case *funcProgram:
+		p = r
+	case conductedProgram:
+		p = r.funcProgram
+	case plannedProgram:
+		p = r.funcProgram
 	default:
 		p = &funcProgram{}
 	}
+	p.abandon()
 	p.gen, p.origin, p.n, p.class, p.earlier, p.kept = g, g.origin, g.next, 0, 0, nil
 	p.number = g.totals.requests
 	switch {
@@ -159,6 +163,9 @@ func (g *funcGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	g.totals.requests++
 	if g.w.After != nil {
 		return conductedProgram{p}
+	}
+	if g.w.plan != nil {
+		return plannedProgram{p}
 	}
 	return p
 }
@@ -217,7 +224,16 @@ func (p *funcProgram) Start(attempt int, fresh bool) {
 	keysOf |= p.earlier << 32
 	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf), rows: p.tx.rows, ops: p.tx.ops}
 	p.finished, p.failed = false, false
+	if plan := p.gen.w.plan; plan != nil {
+		p.tx.ops = plan(&p.tx, p.tx.ops[:0])
+	}
 }
+
+// plannedProgram is a program under FuncWorkload.plan.
+type plannedProgram struct{ *funcProgram }
+
+// Declare implements txnproto.Declarer.
+func (p plannedProgram) Declare(ops []txnproto.Op) []txnproto.Op { return append(ops, p.tx.ops...) }
 
 // Next implements txnproto.Program.
 func (p *funcProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {

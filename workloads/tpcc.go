@@ -25,8 +25,9 @@ var tpccInfo = Info{
 			Needs: []*txnproto.ParamNeed{param.Not("warehouses", "1"), needsTransaction(tpccNames, classPayment)},
 		},
 		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only the think time; standard = the keying and think times of clause 5.2.5"},
+		conflictsParam,
 		valueBytesParam(100),
-		variantParam("the terminals of a warehouse divide its districts, as in BenchBase; "+dbx1000Help, variantDBx1000, variantBamboo),
+		variantParam("the terminals of a warehouse divide its districts, as in BenchBase; "+dbx1000Help+"; "+janusHelp, variantDBx1000, variantBamboo, variantJanus),
 	},
 	make:    newTPCC,
 	actions: always(updates | param.Scans | param.InsertsOrDeletes),
@@ -58,6 +59,7 @@ type tpcc struct {
 	clients        int
 	terminals      terminals
 	benchBase      *benchBaseTerminals // nil in the standard variant
+	groups         columnGroups
 	remoteLines    float64
 	remotePayments float64
 	population     *population
@@ -96,7 +98,7 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	w := &tpcc{
 		weights: weights, warehouses: int64(p.Int("warehouses")), clients: clients, terminals: terminals{shared: clients == 1},
 		remoteLines: p.Float("remote-lines"), remotePayments: p.Float("remote-payments"),
-		population: newPopulation(),
+		population: newPopulation(), groups: columnGroupsOf(p),
 	}
 	w.tpccState = tpccState{
 		delivered: map[place]*frontier{},
@@ -120,6 +122,8 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	case variantDBx1000, variantBamboo:
 		w.DecidesKeys = keysAreKnown
 		return newDBx1000TPCC(w, variant, weights)
+	case variantJanus:
+		return newJanusTPCC(w), nil
 	}
 	return w, nil
 }
@@ -147,8 +151,15 @@ func (w *tpcc) Initial(k txnproto.Key) txnproto.Value {
 	switch t {
 	case tableWarehouse:
 		return w.warehouse.pack(record{warehouseYTD: tpccDistricts * tpccCustomers * paid})
-	case tableDistrict:
-		return w.district.pack(record{districtNextOrder: tpccOrders + 1, districtYTD: tpccCustomers * paid})
+	case tableDistrict, groupDistrictYTD:
+		var d record
+		if t == tableDistrict {
+			d[districtNextOrder] = tpccOrders + 1
+		}
+		if t == w.groups.districtYTD {
+			d[districtYTD] = tpccCustomers * paid
+		}
+		return w.district.pack(d)
 	case tableCustomer:
 		return w.customer.pack(record{customerBalance: -paid, customerYTD: paid, customerPayments: 1})
 	case tableStock:
@@ -160,7 +171,7 @@ func (w *tpcc) Initial(k txnproto.Key) txnproto.Value {
 		}
 		return w.order.pack(o)
 	case tableOrderLine:
-		l := record{lineItem: drawn(k, 4, 1, tpccItems), lineSupplier: warehouse, lineQuantity: 5}
+		l := record{lineItem: initialItem(k), lineSupplier: warehouse, lineQuantity: 5}
 		if rest>>tpccLineBits <= tpccDelivered {
 			l[lineDelivered] = 1
 		} else {
@@ -169,7 +180,7 @@ func (w *tpcc) Initial(k txnproto.Key) txnproto.Value {
 		return w.orderLine.pack(l)
 	case tableHistory:
 		return w.history.pack(record{paid, warehouse, district, rest})
-	case indexLastName, tableItem, tableNewOrder, indexOrders: // there is nothing but the key
+	case indexLastName, tableItem, tableNewOrder, indexOrders, groupWarehouseInfo, groupCustomerInfo: // there is nothing but the key
 		return 0
 	case tpccTables:
 		panic("workloads: invalid TPC-C table")
@@ -177,6 +188,9 @@ func (w *tpcc) Initial(k txnproto.Key) txnproto.Value {
 		panic("workloads: unknown TPC-C table")
 	}
 }
+
+// initialItem is the item of an initial order line.
+func initialItem(line txnproto.Key) int64 { return drawn(line, 4, 1, tpccItems) }
 
 // price is an item's (clause 4.3.3.1).
 func price(item int64) int64 { return drawn(txnproto.Key(item), 6, 1_00, 100_00) }

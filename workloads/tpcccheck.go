@@ -304,7 +304,7 @@ func (a *tpccAudit) checkWarehouse(warehouse int64) {
 		if d := a.byPlace[p]; d != nil {
 			paid += d.paid
 		}
-		ytd := a.w.district.unpack(a.row(p, tableDistrict, 0).Value)[districtYTD]
+		ytd := a.w.district.unpack(a.row(p, a.w.groups.districtYTD, 0).Value)[districtYTD]
 		if ytd != paid {
 			a.fail(9, p, "D_YTD is %d cents, but the payments sum to %d", ytd, paid)
 		}

@@ -60,8 +60,8 @@ func (w *dbx1000TPCC) newOrder(tx *Tx, from site) error {
 	s, home := tx.Rand(), from.warehouse
 	district := from.district(s)
 	ops := append(make([]txnproto.Op, 0, 3+2*tpccMostLines),
-		txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, tableWarehouse, 0, 0)},
-		txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, tableCustomer, district, customerIDs.draw(s))},
+		txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, w.groups.warehouseInfo, 0, 0)},
+		txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, w.groups.customerInfo, district, customerIDs.draw(s))},
 		txnproto.Op{Kind: txnproto.Modify, Key: tpccKey(home, tableDistrict, district, 0), Value: oneOrder},
 	)
 	lines := between(s, tpccLeastLines, tpccMostLines)
@@ -96,7 +96,7 @@ func (w *dbx1000TPCC) payment(tx *Tx, from site) {
 	}
 	tx.Each(
 		increment(tpccKey(home, tableWarehouse, 0, 0)),
-		increment(tpccKey(home, tableDistrict, district, 0)),
+		increment(tpccKey(home, w.groups.districtYTD, district, 0)),
 		increment(tpccKey(customerWarehouse, tableCustomer, customerDistrict, customer)),
 	)
 }
@@ -113,7 +113,7 @@ func (w *dbx1000TPCC) consistent(final txnproto.View) error {
 		warehouse, _, _, _ := splitTPCCKey(k)
 		var sum txnproto.Value
 		for district := int64(1); district <= tpccDistricts; district++ {
-			sum += final.Get(tpccKey(warehouse, tableDistrict, district, 0)).Value % oneOrder
+			sum += final.Get(tpccKey(warehouse, w.groups.districtYTD, district, 0)).Value % oneOrder
 		}
 		if payments := final.Get(tpccKey(warehouse, tableWarehouse, 0, 0)).Value; payments != sum {
 			return fmt.Errorf("TPC-C consistency condition 1: %v has %d payments, but its districts have %d", place{warehouse: warehouse}, payments, sum)

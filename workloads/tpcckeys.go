@@ -29,6 +29,11 @@ const (
 	tableOrderLine // by order, then by line
 	indexOrders    // by customer, then by order, the newest first
 	tableHistory   // by a number that nobody else uses
+
+	// These have rows only under conflicts=columns; see columnGroups.
+	groupWarehouseInfo
+	groupDistrictYTD
+	groupCustomerInfo // by customer
 	tpccTables
 )
 
@@ -124,7 +129,7 @@ func linesAtStart(warehouse, district, order int64) int64 {
 func (w *tpcc) From(k txnproto.Key) (txnproto.Key, bool) {
 	warehouse, t, district, rest := splitTPCCKey(k)
 	for ; warehouse < w.warehouses; warehouse, t = warehouse+1, 0 {
-		for ; t < tpccTables; t, district = t+1, 0 {
+		for ; t < w.groups.tables; t, district = t+1, 0 {
 			for ; district <= tpccDistricts; district, rest = district+1, 0 {
 				if next, ok := w.population.next(warehouse, t, district, rest); ok {
 					return tpccKey(warehouse, t, district, next), true
@@ -139,14 +144,14 @@ func (w *tpcc) From(k txnproto.Key) (txnproto.Key, bool) {
 // next returns the first row from rest on that a district has in a table at the start.
 // Tables that know no districts have their rows in district 0.
 func (p *population) next(warehouse int64, t tpccTable, district, rest int64) (int64, bool) {
-	if of := t == tableWarehouse || t == tableStock || t == tableItem; of != (district == 0) {
+	if of := t == tableWarehouse || t == groupWarehouseInfo || t == tableStock || t == tableItem; of != (district == 0) {
 		return 0, false
 	}
 	among := func(least, most int64) (int64, bool) { return max(rest, least), rest <= most }
 	switch t {
-	case tableWarehouse, tableDistrict:
+	case tableWarehouse, tableDistrict, groupWarehouseInfo, groupDistrictYTD:
 		return among(0, 0)
-	case tableCustomer, tableHistory:
+	case tableCustomer, tableHistory, groupCustomerInfo:
 		return among(1, tpccCustomers)
 	case tableStock, tableItem:
 		return among(1, tpccItems)
@@ -212,6 +217,12 @@ func (w *tpcc) KeyName(k txnproto.Key) string {
 		return fmt.Sprintf("index of order %d of %s", orderFromIndex(k), in)
 	case tableHistory:
 		return fmt.Sprintf("payment %d in %s", rest, in)
+	case groupWarehouseInfo:
+		return "W_TAX of " + in
+	case groupDistrictYTD:
+		return "D_YTD of " + in
+	case groupCustomerInfo:
+		return fmt.Sprintf("C_DISCOUNT of customer %d of %s", rest, in)
 	case tpccTables:
 		panic("workloads: invalid TPC-C table")
 	default:

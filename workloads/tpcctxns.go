@@ -46,10 +46,10 @@ func (w *tpcc) newOrder(tx *Tx, from site) error {
 	}
 
 	if tx.Together() {
-		fetchOrder(tx, home, district, customer, items)
+		w.fetchOrder(tx, home, district, customer, items)
 	}
-	tx.Read(tpccKey(home, tableWarehouse, 0, 0))              // W_TAX
-	tx.Read(tpccKey(home, tableCustomer, district, customer)) // C_DISCOUNT, C_LAST, C_CREDIT
+	tx.Read(tpccKey(home, w.groups.warehouseInfo, 0, 0))              // W_TAX
+	tx.Read(tpccKey(home, w.groups.customerInfo, district, customer)) // C_DISCOUNT, C_LAST, C_CREDIT
 	at := tpccKey(home, tableDistrict, district, 0)
 	d := w.district.unpack(tx.ReadForUpdate(at).Value) // D_TAX, D_NEXT_O_ID
 	order := d[districtNextOrder]
@@ -75,10 +75,10 @@ func (w *tpcc) newOrder(tx *Tx, from site) error {
 }
 
 // fetchOrder reads ahead what an order is about: none of it depends on another row.
-func fetchOrder(tx *Tx, home, district, customer int64, items []orderedItem) {
+func (w *tpcc) fetchOrder(tx *Tx, home, district, customer int64, items []orderedItem) {
 	ops := []txnproto.Op{
-		{Kind: txnproto.Read, Key: tpccKey(home, tableWarehouse, 0, 0)},
-		{Kind: txnproto.Read, Key: tpccKey(home, tableCustomer, district, customer)},
+		{Kind: txnproto.Read, Key: tpccKey(home, w.groups.warehouseInfo, 0, 0)},
+		{Kind: txnproto.Read, Key: tpccKey(home, w.groups.customerInfo, district, customer)},
 		{Kind: txnproto.ReadForUpdate, Key: tpccKey(home, tableDistrict, district, 0)},
 	}
 	for _, x := range items {
@@ -120,7 +120,7 @@ func (w *tpcc) payment(tx *Tx, from site) {
 	wh[warehouseYTD] += amount
 	tx.Write(at, w.warehouse.pack(wh))
 
-	at = tpccKey(home, tableDistrict, district, 0)
+	at = tpccKey(home, w.groups.districtYTD, district, 0)
 	d := w.district.unpack(tx.ReadForUpdate(at).Value)
 	d[districtYTD] += amount
 	tx.Write(at, w.district.pack(d))
@@ -133,8 +133,12 @@ func (w *tpcc) payment(tx *Tx, from site) {
 	c[customerPayments]++
 	tx.Write(at, w.customer.pack(c))
 
-	number := tpccCustomers + 1 + int64(tx.Number())*int64(w.clients) + int64(tx.Client())
-	tx.Insert(tpccKey(home, tableHistory, district, number), w.history.pack(record{amount, warehouse, of, customer}))
+	tx.Insert(tpccKey(home, tableHistory, district, w.numberOf(tx)), w.history.pack(record{amount, warehouse, of, customer}))
+}
+
+// numberOf returns a number that identifies a request, and is above those of the initial payments and orders.
+func (w *tpcc) numberOf(tx *Tx) int64 {
+	return max(tpccCustomers, tpccOrders) + 1 + int64(tx.Number())*int64(w.clients) + int64(tx.Client())
 }
 
 // orderStatus looks up a customer's last order (clause 2.6).
@@ -254,7 +258,7 @@ func (w *tpcc) other(s *rng.Stream, home int64, share float64) int64 {
 // tpccDecidesKeys reports whether a transaction derives keys from the result of op.
 func tpccDecidesKeys(tx *Tx, op *txnproto.Op) bool {
 	switch _, table, _, _ := splitTPCCKey(op.Key); table {
-	case tableWarehouse, tableCustomer, tableItem, tableStock:
+	case tableWarehouse, tableCustomer, tableItem, tableStock, groupWarehouseInfo, groupDistrictYTD, groupCustomerInfo:
 		return false
 	case tableDistrict: // D_NEXT_O_ID
 		return tx.Class() != classPayment

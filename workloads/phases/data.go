@@ -20,7 +20,7 @@ func CheckData(own, w txnproto.Workload) error {
 		return errors.New("it would change the number of rows")
 	case w.ValueBytes() != own.ValueBytes():
 		return errors.New("it would change the size of the rows")
-	case !sameRows(own, w):
+	case !sameRows(own, w) || !sameRows(w, own): // either may have rows that the other lacks
 		return errors.New("it would change the initial rows")
 	case !slices.Equal(own.Classes()[:shared], w.Classes()[:shared]):
 		return fmt.Errorf("it would replace the run's classes (%s), by which results are reported", classNames(own))

@@ -87,10 +87,14 @@ func TestCheckData(t *testing.T) {
 		{"bank", "initial=5", "initial=6", "initial rows"},
 		{"tpcc", "warehouses=4", "remote-lines=1", ""},
 		{"tpcc", "warehouses=4", "warehouses=5", "number of rows"},
+		{"tpcc", "conflicts=rows", "conflicts=columns", "initial rows"},
+		{"tpcc", "conflicts=columns", "variant=janus", "initial rows"},
+		{"tpcc", "variant=dbx1000 transactions=payment=1", "variant=dbx1000 transactions=payment=1 conflicts=columns", "initial rows"},
+		{"tpcc", "variant=janus", "variant=dbx1000 transactions=payment=1 conflicts=columns", "initial rows"},
 		{"smallbank", "variant=standard", "variant=benchbase", "initial rows"},
 		{"queue", "wait=block", "wait=nowait", "index"},
 	} {
-		err := phases.CheckData(builtIn(t, c.workload, c.own), builtIn(t, c.workload, c.other))
+		err := phases.CheckData(builtIn(t, c.workload, strings.Fields(c.own)...), builtIn(t, c.workload, strings.Fields(c.other)...))
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s with %s: %v, want %q", c.workload, c.other, err, c.want)
 		}

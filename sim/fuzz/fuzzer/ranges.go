@@ -189,6 +189,7 @@ var workloadRules = map[string]rule{
 	"terminals":       excluded("think times of many seconds"),
 	"variant":         excluded("only changes which operations the transactions perform"),
 	"transactions":    {values: []string{"new-order=1,payment=1"}},
+	"conflicts":       often("columns").drawnLate(),
 	"warehouses":      always("1 2 3"),
 	"remote-lines":    always("0.1 0.3"),
 	"read-for-update": fraction.withChance(0.2),

@@ -1,0 +1,50 @@
+package sim_test
+
+import (
+	"testing"
+
+	"interleave/internal/testutil/suite"
+	"interleave/txnproto/history"
+)
+
+// One client runs New-Orders and another Payments, so every abort is a conflict between the two.
+func TestTPCCColumnsSeparateNewOrderFromPayment(t *testing.T) {
+	for _, protocol := range suite.Choose(t, []string{"2pl-nowait"}, []string{"2pl-nowait", "to", "occ", "si"}) {
+		for conflicts, wantAborts := range map[string]bool{"rows": true, "columns": false} {
+			r := runWith(t, "workload=tpcc", "protocol="+protocol, "replication=none", "clients=2", "dedicated-clients=true", "requests=100",
+				"workload-param=warehouses=1", "workload-param=transactions=new-order=1,payment=1", "workload-param=conflicts="+conflicts)
+			if (len(r.Aborts) > 0) != wantAborts {
+				t.Errorf("%s on %s: aborts %v, want any: %t", protocol, conflicts, r.Aborts, wantAborts)
+			}
+			if !wantAborts {
+				mustBeOK(t, r)
+			}
+		}
+	}
+}
+
+// Fekete et al., "Making Snapshot Isolation Serializable" (TODS 2005), prove this by an analysis of columns. On whole rows, the
+// checker sees dependencies between different columns. Their cycles pass through a read-only transaction, so the mix has many.
+func TestTPCCIsSerializableUnderSnapshotIsolation(t *testing.T) {
+	for conflicts, want := range map[string]bool{"rows": false, "columns": true} {
+		r := runWith(t, "workload=tpcc", "protocol=si", "replication=none", "clients=12", "requests=400",
+			"workload-param=warehouses=1", "workload-param=conflicts="+conflicts,
+			"workload-param=transactions=new-order=10,payment=10,stock-level=10,order-status=2,delivery=1")
+		mustBeOK(t, r)
+		found := r.Isolation.Found
+		if got := found == history.Serializable.String() || found == history.StrictSerializable.String(); got != want {
+			t.Errorf("%s: found %s, want serializable: %t", conflicts, found, want)
+		}
+	}
+}
+
+func TestJanusVariantDeclaresItsKeys(t *testing.T) {
+	for _, protocol := range []string{"calvin", "2pl-ordered"} {
+		r := runWith(t, "workload=tpcc", "protocol="+protocol, "replication=none", "clients=40", "requests=200",
+			"workload-param=warehouses=2", "workload-param=variant=janus")
+		mustBeOK(t, r)
+		if notesReconnaissance(r) || len(r.Aborts) > 0 {
+			t.Errorf("%s: the aborts %v and the notes %q: want no abort and no reconnaissance", protocol, r.Aborts, r.Notes)
+		}
+	}
+}
