@@ -22,6 +22,9 @@ func TestDepartures(t *testing.T) {
 
 		short + "replication=quorum workload=tpcc clients=16": "columns",
 		short + "replication=quorum workload=tpcc clients=1":  "",
+
+		short + "replication=quorum workload=tpcc clients=16 workload-param=warehouses=2 workload-param=conflicts=columns": "",
+		short + "replication=quorum workload=tpcc clients=16 workload-param=warehouses=1 workload-param=variant=janus":     "",
 	} {
 		got := slices.DeleteFunc(mustPass(t, settings).Notes, func(note string) bool { return !strings.HasPrefix(note, "departure: spanner ") })
 		if len(got) != min(len(want), 1) || want != "" && !strings.Contains(got[0], want) {

@@ -1,6 +1,8 @@
 package spanner
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"interleave/internal/base/param"
@@ -74,9 +76,13 @@ var departures = []txnproto.Departure{
 		Applies: func(run *txnproto.RunSummary) bool { return run.Faults && run.LeaderChanges > 0 },
 	}.WithSetting("election-timeout", ""),
 	{
-		Text:    "locks whole rows; Cloud Spanner locks columns, so New-Order and Payment conflict less",
-		Cost:    txnproto.ConflictCost,
-		Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 && run.Setting("workload") == "tpcc" },
+		Text: "locks whole rows; Cloud Spanner locks columns, so New-Order and Payment conflict less",
+		Cost: txnproto.ConflictCost,
+		Applies: func(run *txnproto.RunSummary) bool {
+			params := strings.Split(run.Setting("workload-param"), "\n")
+			splitsRows := slices.Contains(params, "conflicts=columns") || slices.Contains(params, "variant=janus")
+			return run.LockWaits > 0 && run.Setting("workload") == "tpcc" && !splitsRows
+		},
 	},
 }
 
