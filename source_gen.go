@@ -174,6 +174,7 @@ import "embed"
 //go:embed txnproto/commit/calvin/*[^_]????.go txnproto/commit/calvin/*[^t].go
 //go:embed txnproto/commit/coordinatorlog/*[^_]????.go txnproto/commit/coordinatorlog/*[^t].go
 //go:embed txnproto/commit/parallel/*[^_]????.go txnproto/commit/parallel/*[^t].go
+//go:embed txnproto/commit/quorum/*[^_]????.go txnproto/commit/quorum/*[^t].go
 //go:embed txnproto/commit/twophase/*[^_]????.go txnproto/commit/twophase/*[^t].go
 //go:embed txnproto/conformance/*[^_]????.go txnproto/conformance/*[^t].go
 //go:embed txnproto/conformance/draws/*[^_]????.go txnproto/conformance/draws/*[^t].go
@@ -202,6 +203,8 @@ import "embed"
 //go:embed txnproto/internal/builtin/deterministic/locktable/*[^_]????.go txnproto/internal/builtin/deterministic/locktable/*[^t].go
 //go:embed txnproto/internal/builtin/deterministic/slog/*[^t].go
 //go:embed txnproto/internal/builtin/deterministic/stages/*[^_]????.go txnproto/internal/builtin/deterministic/stages/*[^t].go
+//go:embed txnproto/internal/builtin/leaderless/janus/*[^_]????.go txnproto/internal/builtin/leaderless/janus/*[^t].go
+//go:embed txnproto/internal/builtin/leaderless/tapir/*[^_]????.go txnproto/internal/builtin/leaderless/tapir/*[^t].go
 //go:embed txnproto/internal/builtin/locking/*[^_]????.go txnproto/internal/builtin/locking/*[^t].go
 //go:embed txnproto/internal/builtin/locking/deadlock/*[^_]????.go txnproto/internal/builtin/locking/deadlock/*[^t].go
 //go:embed txnproto/internal/builtin/locking/innodb/*[^_]????.go txnproto/internal/builtin/locking/innodb/*[^t].go

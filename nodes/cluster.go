@@ -40,6 +40,7 @@ type Cluster struct {
 
 	repl     Replication
 	replicas [][]txnproto.NodeID   // by shard
+	groups   [][]txnproto.NodeID   // see ReplicaGroups
 	machines [][]*shardlog.Machine // by shard, by node; nil: no replica there
 	recorded []uint64              // by shard: the highest index whose installs are recorded
 	serving  []*leadership         // by shard: the newest that serves, or nil; for observers, and for routing without failures
@@ -57,6 +58,9 @@ func NewCluster(cfg Config) *Cluster {
 	cfg.Protocol = cfg.Protocol.Under(cfg.Params)
 	if cfg.CommitProtocol == nil {
 		cfg.CommitProtocol = DefaultCommit(cfg.Protocol)
+	}
+	if cfg.Protocol.Leaderless {
+		cfg.splitIntoCopies()
 	}
 	c := &Cluster{
 		cfg: cfg, loop: cfg.Loop, replicas: make([][]txnproto.NodeID, cfg.Shards), machines: make([][]*shardlog.Machine, cfg.Shards),
@@ -93,6 +97,9 @@ func NewCluster(cfg Config) *Cluster {
 		for j := range cfg.Replicas {
 			c.replicas[s] = append(c.replicas[s], cfg.ReplicaNode(s, j))
 		}
+	}
+	if c.groups = c.findGroups(); cfg.Protocol.Leaderless {
+		c.net.connections = newConnections(c)
 	}
 	return c
 }
@@ -238,7 +245,7 @@ func (c *Cluster) CPU(n txnproto.NodeID) *station.CPU { return c.nodes[n].hw.CPU
 func (c *Cluster) ShardOf(k txnproto.Key) txnproto.ShardID { return c.cfg.Placement.ShardOf(k) }
 
 // Shards implements client.Cluster.
-func (c *Cluster) Shards() int { return c.cfg.Shards }
+func (c *Cluster) Shards() int { return len(c.groups) }
 
 // Covers implements client.Cluster.
 func (c *Cluster) Covers(s txnproto.ShardID, lo, hi txnproto.Key) bool {
@@ -328,8 +335,8 @@ func (c *Cluster) Restart(n txnproto.NodeID) error {
 
 // Led reports whether every shard has a leader.
 func (c *Cluster) Led() bool {
-	for _, h := range c.serving {
-		if h == nil {
+	for s := range c.serving {
+		if c.lacksLeader(txnproto.ShardID(s)) {
 			return false
 		}
 	}
@@ -338,19 +345,19 @@ func (c *Cluster) Led() bool {
 
 // Quiet reports whether nothing is under way at any shard, and no service holds writes for one.
 func (c *Cluster) Quiet() bool {
-	for _, h := range c.serving {
-		if h == nil || !h.host.Idle() {
+	for s, h := range c.serving {
+		if c.lacksLeader(txnproto.ShardID(s)) || h != nil && !h.host.Idle() {
 			return false
 		}
 	}
-	return c.services.undrained() == nil && (c.shared.Regions == nil || c.shared.Regions.Unfinished() == 0)
+	return c.net.connections.idle() && c.services.undrained() == nil && (c.shared.Regions == nil || c.shared.Regions.Unfinished() == 0)
 }
 
 // CompareReplicas says which replicas of a shard differ, and where, or nil.
 // REQUIRES: the replication has settled.
 func (c *Cluster) CompareReplicas() error {
 	if c.cfg.Geography != nil {
-		return c.compareRegions()
+		return c.compareCopies()
 	}
 	for s, ms := range c.machines {
 		var first *shardlog.Machine

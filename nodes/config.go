@@ -62,7 +62,8 @@ type Config struct {
 	// ReplicaNodes has, by shard, the nodes of its replicas, the first leader first; nil: see ReplicaNode.
 	ReplicaNodes [][]txnproto.NodeID
 	// Geography, if set, gives every region a copy of all rows; see commit.Replica. It needs InOrder, and a Placement
-	// from PlaceCopies. A shard's other replicas then keep only its log, and never lead.
+	// from PlaceCopies. A shard's other replicas then keep only its log, and never lead. For a leaderless protocol,
+	// NewCluster sets it, and changes Shards, Replicas and ReplicaNodes to match; see leaderless.go.
 	Geography *commit.Geography
 
 	Protocol *txnproto.Protocol
@@ -149,7 +150,7 @@ func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, BufferedWrites: cfg.BufferedWrites,
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
 		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, Latch: cfg.Latch, RowBytes: costs.rowBytes(),
-		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: costs.classesDiffer && cfg.CommitProtocol.Services != nil,
+		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: cfg.Protocol.Leaderless || costs.classesDiffer && cfg.CommitProtocol.Services != nil,
 		GCInterval: cmp.Or(cfg.GCInterval, defaultGCInterval),
 		StageTimes: cfg.StageTimes, Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks, Events: cfg.Events,
 	}

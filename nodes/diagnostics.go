@@ -14,8 +14,8 @@ import (
 // Leaderless says which shards have no leader; "" when each has one.
 func (c *Cluster) Leaderless() string {
 	var shards []string
-	for s, h := range c.serving {
-		if h == nil {
+	for s := range c.serving {
+		if c.lacksLeader(txnproto.ShardID(s)) {
 			shards = append(shards, txnproto.ShardID(s).String())
 		}
 	}
@@ -27,9 +27,11 @@ func (c *Cluster) Leaderless() string {
 
 // Unrest says what keeps the cluster from being quiet, for messages.
 func (c *Cluster) Unrest() string {
-	for _, h := range c.serving {
-		if h == nil {
+	for s, h := range c.serving {
+		if c.lacksLeader(txnproto.ShardID(s)) {
 			return c.Leaderless()
+		} else if h == nil {
+			continue
 		}
 		for b := range h.host.Branches {
 			return fmt.Sprintf("%v is still active on %v", b.Tx.ID, h.shard)
@@ -43,6 +45,9 @@ func (c *Cluster) Unrest() string {
 	}
 	if r := c.shared.Regions; r != nil && r.Unfinished() != 0 {
 		return r.Unfinished().String() + " has not been executed in every region"
+	}
+	if !c.net.connections.idle() {
+		return "messages between clients and replicas are still under way"
 	}
 	return "no active transactions"
 }

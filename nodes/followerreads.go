@@ -160,7 +160,7 @@ func FollowerReadsOf(c *Cluster) (atFollowers, atLeaders, redirected uint64) {
 // NearestReplica returns the replica of a shard that is nearest to where a client's request
 // executes, or false if all are to be avoided. Clients spread over equally near ones.
 func (c *Cluster) NearestReplica(client txnproto.ClientID, s txnproto.ShardID, avoid []txnproto.NodeID) (nearest txnproto.NodeID, ok bool) {
-	net, from, replicas := c.cfg.Net, c.net.sites[client], c.replicas[s]
+	net, from, replicas := c.cfg.Net, c.net.sites[client], c.groups[s]
 	var shortest time.Duration
 	for i := range replicas {
 		n := replicas[(int(client)+i)%len(replicas)]

@@ -20,6 +20,8 @@ type execution struct {
 func (cfg *Config) execution() execution {
 	e := execution{exposesWrites: execmode.ReleasesEarly(cfg.Protocol), commit: cfg.CommitProtocol}
 	switch {
+	case cfg.Protocol.Leaderless:
+		e.mode = host.Leaderless
 	case cfg.Geography != nil:
 		e.mode = host.Replicated
 	case cfg.InOrder:

@@ -41,7 +41,7 @@ func (c *Cluster) HostOf(client txnproto.ClientID) (txnproto.NodeID, bool) {
 }
 
 func (cfg *Config) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) {
-	if cfg.Geography != nil {
+	if cfg.Geography != nil && !cfg.Protocol.Leaderless {
 		return cfg.localShard(client), true
 	}
 	if cfg.Home != nil {
@@ -55,6 +55,7 @@ func (cfg *Config) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) 
 // Peek appends the latest committed rows in the range of op, without simulating a read. It reports false if the shard
 // has no leader.
 func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool) {
+	s = c.runningCopy(s)
 	leader, ok := c.Leader(s)
 	if ok {
 		rows, _ = storage.ScanOp(c.machines[s][leader].Store, &op, rows)
@@ -89,6 +90,9 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
+	if c.cfg.Protocol.Leaderless && m.Shard >= 0 {
+		c.addressCopy(m)
+	}
 	if needsTerm(m) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.serving[m.Shard].term) // of the leader that the client has just looked up
 	}
@@ -177,6 +181,9 @@ func (c *Cluster) deliver(i uint64) {
 	}
 	if m.Kind == wire.MsgKeepaliveReply && c.awaitsClientCPU(m) {
 		m.Busy = true
+	}
+	if c.cfg.Protocol.Leaderless {
+		c.leaveCopy(m)
 	}
 	c.clients.Deliver(m)
 }

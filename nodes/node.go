@@ -177,6 +177,10 @@ func (n *Node) onServed(m *wire.Message) {
 		f.served(n, m)
 		return
 	}
+	if cs := n.c.net.connections; cs.carry(m) {
+		cs.handle(n.hostOf(m.Shard), m)
+		return
+	}
 	if h := n.hostFor(m); h != nil {
 		h.Handle(m)
 		return

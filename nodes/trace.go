@@ -54,7 +54,9 @@ func (t *tracer) logicAt(site netsim.Site) causality.Lane {
 // replica returns the lane of a shard at a node.
 func (t *tracer) replica(s txnproto.ShardID, n txnproto.NodeID) causality.Lane {
 	name := fmt.Sprint("shard ", int(s)+1)
-	if t.c.nodes[n].leaderships[s] == nil {
+	if g := t.c.cfg.Geography; t.c.cfg.Protocol.Leaderless {
+		name = fmt.Sprint("shard ", g.PartitionOf(s)+1, " replica ", g.RegionOf(s)+1)
+	} else if t.c.nodes[n].leaderships[s] == nil {
 		name = fmt.Sprint("follower ", int(s)+1)
 	}
 	return causality.Lane{Role: causality.Shard, Name: name, Site: netsim.Site(n)}

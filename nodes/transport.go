@@ -14,19 +14,20 @@ import (
 
 // transport puts messages on the network, and applies the faults in effect to messages and events.
 type transport struct {
-	loop       *event.Loop
-	net        *netsim.Net
-	faults     *fault.Conditions // nil: none but crashes
-	pool       *wire.Pool
-	costs      *costModel
-	nodes      int
-	servers    []*hardware.Server // by site; nil at the sites of clients that use no CPU
-	superseded uint64             // see skipReception
-	resends    []repeatFilter     // by sending site; nil without failure detection
-	tracer     *tracer            // nil unless something listens
-	series     seriesFilter
-	queued     queuedCalls // until the CPU has received and served them
-	sending    queuedCalls // until the CPU has sent them, or their replies
+	loop        *event.Loop
+	net         *netsim.Net
+	faults      *fault.Conditions // nil: none but crashes
+	pool        *wire.Pool
+	costs       *costModel
+	nodes       int
+	servers     []*hardware.Server // by site; nil at the sites of clients that use no CPU
+	superseded  uint64             // see skipReception
+	resends     []repeatFilter     // by sending site; nil without failure detection
+	tracer      *tracer            // nil unless something listens
+	series      seriesFilter
+	connections *connections // nil unless the protocol is leaderless
+	queued      queuedCalls  // until the CPU has received and served them
+	sending     queuedCalls  // until the CPU has sent them, or their replies
 
 	atNode, atClient event.HandlerID // the events of a message's arrival
 
@@ -84,6 +85,10 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 	p.Bytes = t.costs.bytes(m)
 	if t.tracer != nil {
 		t.tracer.onSend(m, from, to, delay, h)
+	}
+	if t.connections.carry(m) {
+		t.connections.send(p, m)
+		return event.Never
 	}
 	if t.faults != nil && !t.applyFaults(&p, m) {
 		return event.Never

@@ -219,10 +219,10 @@ func (r *run) assemble() error {
 		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions, Events: r.events,
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
-		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
+		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards() && !protocol.Leaderless, Geography: geography,
 	}
-	// Rows need no latches if one thread per shard takes all locks, or if services decide the commits.
-	if !config.InOrder && (atomicCommit == nil || atomicCommit.Services == nil) {
+	// Rows need no latches if one thread per shard takes all locks or validates, or if services decide the commits.
+	if !config.InOrder && !protocol.Leaderless && (atomicCommit == nil || atomicCommit.Services == nil) {
 		config.Latch = s.Latch
 	}
 	if r.stamping.NodeClocks != nil {
@@ -280,6 +280,8 @@ func (r *run) generators() int {
 func (r *run) replicate() error {
 	s := &r.spec
 	switch {
+	case r.protocol.Leaderless:
+		r.repl = replication.NewUnlogged(r.raftConfig().Config)
 	case r.library:
 		repl, err := replication.NewRaft(r.raftConfig())
 		if err != nil {
@@ -306,7 +308,7 @@ func (r *run) makeClients(info workloads.Info) {
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
 		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread, Reconnect: r.faults.timeouts.Election / reconnectsPerElection,
-		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
+		AtNodes: s.RunsAtNodes(), Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
 		Overload: &clienthook.Overload{Surges: append(r.faults.plan.Surges(), r.timetable.surges()...), Deadlines: r.deadlines, AttemptTimeout: s.AttemptTimeout},
 		Changes:  &clienthook.Changes{Phases: r.timetable.load()},
@@ -314,7 +316,9 @@ func (r *run) makeClients(info workloads.Info) {
 	}
 	setting := commitwire.NewSetting(r.protocol, r.stamping.NodeClocks != nil, s.Timestamps == client.FromOracle)
 	setting.Params, cfg.Setting = r.params, &setting
-	if g := r.cluster.Config().Geography; g != nil {
+	if g := r.cluster.Config().Geography; g != nil && g.Leaderless {
+		setting.Geography = *g
+	} else if g != nil {
 		cfg.Regions = g.Regions
 	}
 	if s.Rate == 0 {

@@ -46,6 +46,9 @@ func (r *run) ledgerConfig() audit.Config {
 		}
 	}
 	cfg.Staleness, cfg.MaxStaleness = max(2*r.spec.ClockSkew, r.spec.MaxStaleness())+jumps, r.maxStaleness(jumps)
+	if r.protocol.Leaderless {
+		cfg.ReplicaLag = func() time.Duration { return nodes.ReplicaLag(r.cluster) }
+	}
 	for l := range cfg.DirtyReads {
 		level, err := history.ParseLevel(r.protocol.PromisedTo(txnproto.Level(l), r.params))
 		cfg.DirtyReads[l] = err == nil && level <= history.ReadUncommitted

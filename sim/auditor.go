@@ -29,8 +29,8 @@ func (a *auditor) Sent(m *wire.Message, now, reaches event.Time) {
 		a.service.Asked(&m.Tx, m.Shard, m.Op.Key, now)
 	case m.Kind == wire.MsgRequest:
 		a.service.Submitted(&m.Tx, now)
-	// Timelines do not show messages to the oracle or to a service, so the watcher is not told of them.
-	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client:
+	// Timelines do not show messages to the oracle or to a service, or out of band, so the watcher is not told of them.
+	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client, m.OutOfBand:
 		a.service.Submitted(&m.Tx, now)
 		return
 	}

@@ -102,6 +102,9 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	if s.FullyReplicated() {
 		h.ValueBytes, h.Followers = min(h.ValueBytes, txnproto.ClaimBytes), 0
 	}
+	if r.protocol.Leaderless { // The client has the place of a leader, and each replica executes the writes.
+		h.Replicas, h.Followers, h.QuorumLink = h.Replicas+1, 0, r.clientQuorumLink()
+	}
 	for class := range txnproto.ClassID(len(r.workload.Classes())) {
 		h.CPUOp = append(h.CPUOp, operationTime(r.workload, class, s.CPUOp))
 	}
@@ -172,6 +175,22 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 			last := followers[cfg.Replicas/2-1]
 			if trip := net.RoundTrip(leader, last); shortest < 0 || trip < shortest {
 				link, shortest = [2]rng.Dist{net.Latency[leader][last], net.Latency[last][leader]}, trip
+			}
+		}
+	}
+	return link
+}
+
+// clientQuorumLink is quorumLink for a leaderless protocol, whose clients wait for a majority by themselves.
+func (r *run) clientQuorumLink() (link [2]rng.Dist) {
+	net, shortest := r.net.Config(), time.Duration(-1)
+	for from := range netsim.Zone(len(net.Zones)) {
+		for _, group := range nodes.ReplicaGroups(r.cluster) {
+			last := net.Sites[slices.SortedStableFunc(slices.Values(group), func(a, b txnproto.NodeID) int {
+				return cmp.Compare(net.RoundTrip(from, net.Sites[a]), net.RoundTrip(from, net.Sites[b]))
+			})[len(group)/2]]
+			if trip := net.RoundTrip(from, last); shortest < 0 || trip < shortest {
+				link, shortest = [2]rng.Dist{net.Latency[from][last], net.Latency[last][from]}, trip
 			}
 		}
 	}

@@ -15,6 +15,7 @@ func (r *run) execution() *result.Execution {
 	s, p := &r.spec, r.protocol
 	e := &result.Execution{Predeclared: execmode.Of(p).NeedsAccessSet(), Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}
 	maps.DeleteFunc(e.Defaults, func(name, value string) bool { return !s.Uses(name) || s.Get(name) != value }) // order: each entry is tested independently
+	e.Unlogged = p.Leaderless
 	e.Unused = slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), s.Uses)
 	switch {
 	case r.cluster.Config().InOrder:

@@ -61,7 +61,7 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 		return nil, err
 	}
 	defer process.BeginRun(estimate.Bytes)()
-	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.Replication == "raft"}}
+	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.RunsRaft()}}
 	var err error
 	if e.run.library {
 		err = vtime.Run(func(b *vtime.Bubble) error {

@@ -109,7 +109,7 @@ func (t *faultTarget) Leader(shard int) int {
 }
 
 func (t *faultTarget) Replica(shard, i int) int {
-	return int(t.cluster.Config().ReplicaNode(shard, i))
+	return int(nodes.ReplicaGroups(t.cluster)[shard][i])
 }
 
 func (t *faultTarget) ServiceLeader(name string) (site int, elected bool) {

@@ -90,7 +90,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, l load, library bool) (
 	if err := r.simulate(); err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
-	r.result.ValueDigest, r.result.RaftModel = r.values.sum(), s.Replication == "raft" && !library
+	r.result.ValueDigest, r.result.RaftModel = r.values.sum(), s.RunsRaft() && !library
 	if r.trace != nil {
 		if err := r.trace.Flush(); err != nil {
 			return nil, cmp.Or(fmt.Errorf("writing the trace: %w", err), r.removeData())

@@ -138,3 +138,10 @@ type Foreteller interface {
 	// operations after that. Op.Value is ignored.
 	Ahead(ops []Op) []Op
 }
+
+// Separable is implemented by programs whose shards need not exchange rows, because no write depends on another row.
+type Separable interface {
+	// Pieces appends the operations of the current attempt, with their values. It reports false instead if the attempt
+	// pauses or rolls back.
+	Pieces(ops []Op) (_ []Op, ok bool)
+}

@@ -147,9 +147,12 @@ type Protocol struct {
 	Declares bool
 	// Sequenced requests a position in a global order for the predeclared read/write set
 	// (Claims) before the first operation; see Sequence and Txn.Place. Every claimed shard is
-	// notified when the attempt ends, even if it was not accessed. The protocol must have a
-	// duration parameter named epoch, the batching interval.
+	// notified when the attempt ends, even if it was not accessed. Unless it is Leaderless, the protocol
+	// must have a duration parameter named epoch, the batching interval.
 	Sequenced bool
+	// Leaderless replaces Raft: each replica of a shard has its own controller, and the client coordinates them. It
+	// needs a System with a driver; see commit.ReplicaEnv.
+	Leaderless bool
 	// NewReplica lets a Sequenced protocol run with a copy of all rows in every region (--full-replication). It then
 	// takes the place of New: h is a commit.ReplicaHost, and the result must be a commit.Replica. A copy of calvin
 	// would run calvin's replica instead of its own controller, so Register drops the function that it inherits.

@@ -31,7 +31,10 @@ func Register(p *Protocol) {
 	if params, _ := NewParams(p.Name, p.Params, nil); p.Promised(params) != p.Promise {
 		panic("txnproto: " + p.Name + ": PromiseWith returns " + p.Promised(params) + " for the default parameters, but Promise is " + p.Promise)
 	}
-	if p.Sequenced {
+	if p.Leaderless && p.System == nil {
+		panic("txnproto: " + p.Name + ": a Leaderless protocol needs a System")
+	}
+	if p.Sequenced && !p.Leaderless {
 		if d := param.Find(p.Params, "epoch"); d == nil || d.Kind != ParamDuration {
 			panic("txnproto: " + p.Name + ": a Sequenced protocol needs a duration parameter named epoch")
 		}

@@ -539,6 +539,14 @@ func (p *ycsbProgram) Declare(ops []txnproto.Op) []txnproto.Op {
 	return ops
 }
 
+// Pieces implements txnproto.Separable.
+func (p *ycsbProgram) Pieces(ops []txnproto.Op) ([]txnproto.Op, bool) {
+	if w := p.gen.w; p.undoes || p.rollsBack || w.pausesEachOp(&w.mix.classes[p.class]) || !w.writeThink.IsZero() {
+		return nil, false
+	}
+	return p.Ahead(ops), true
+}
+
 // Ahead implements txnproto.Foreteller.
 func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 	if p.modifying && p.together {

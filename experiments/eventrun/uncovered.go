@@ -38,7 +38,7 @@ var generalCommits = []string{"two-phase", "parallel", "coordinator-log"}
 // Check returns why events cannot describe s, or nil if they can. REQUIRES: s is valid.
 func Check(s *spec.Run) *Uncovered {
 	switch {
-	case s.Logic == "node":
+	case s.RunsAtNodes():
 		return &Uncovered{StoredProcedures, "logic", s.Logic, "client"}
 	case !slices.Contains(generalCommits, s.AtomicCommit().Name):
 		return &Uncovered{OwnCommit, "protocol", s.Protocol, "a protocol under two-phase, parallel or coordinator-log commit"}

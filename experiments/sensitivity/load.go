@@ -140,7 +140,7 @@ func (q *question) settles(previous, t *trial, lead int, up bool) bool {
 	}
 	before, after := q.screening(previous, p), q.screening(t, p)
 	switch {
-	case q.disqualification(after, p).Has(caveat.Weaker, caveat.Async):
+	case q.disqualification(after, p).Has(caveat.Weaker, caveat.Async, caveat.Unlogged):
 		return true
 	case gains(before.b, after.b, up):
 		return false

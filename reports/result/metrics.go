@@ -155,6 +155,8 @@ var runMetrics = []Definition{
 	define("staleness_mean_ns", metric.Time, lower, "--read-path follower: mean age of the oldest acknowledged write that a read-only transaction missed; 0 for one that missed none",
 		ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMeanNS })).titled("mean staleness"),
 	define("staleness_max_ns", metric.Time, lower, "--read-path follower: the greatest age of an acknowledged write that a read-only transaction missed", ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMaxNS })).titled("max staleness"),
+	define("fast_path", metric.Share, higher, "leaderless protocols: share of the commits that needed only one round trip to a fast quorum",
+		ofOptional(fastPathShare).simulatedOnly()).titled("commits on the fast path"),
 	define("region_loss", metric.Count, lower, "--full-replication async: the most acknowledged transactions that the loss of one region would have lost",
 		ofRegionLoss(func(l *RegionLoss) uint64 { return l.Transactions })).titled("transactions at risk"),
 	define("region_loss_window_ns", metric.Time, lower, "--full-replication async: the longest time until a second region had an acknowledged transaction",
@@ -163,6 +165,15 @@ var runMetrics = []Definition{
 	define("longest_outage_ns", metric.Time, lower, "longest time without a commit after a fault; 0 without an outage", ofFaults((*Availability).longestOutage)).notInCSV(),
 	define("failovers", metric.Count, lower, "leader changes", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
 	peakClientsMetric, ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric, CollapsedMetric,
+}
+
+// fastPathShare returns nil unless a leaderless protocol has committed.
+func fastPathShare(r *Result) *float64 {
+	fast, slow := r.ProtocolExtra["fast-path-commits"], r.ProtocolExtra["slow-path-commits"]
+	if fast+slow == 0 {
+		return nil
+	}
+	return new(float64(fast) / float64(fast+slow))
 }
 
 // coversWorkload reports whether the window spans a finite workload, from the start of its clients to the end of its work.

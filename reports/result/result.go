@@ -417,12 +417,17 @@ type Execution struct {
 	Commit      string `json:"commit,omitempty"`
 	Predeclared bool   `json:"predeclared,omitempty"` // true if transactions lock or sequence their read/write sets before they execute
 	Pipelined   bool   `json:"pipelined,omitempty"`   // true if clients sent independent operations together
+	// Unlogged is true if commits are only in the memory of their replicas, as under a leaderless protocol.
+	Unlogged bool `json:"unlogged,omitempty"`
 	// Defaults are the protocol's own defaults that are in effect.
 	Defaults map[string]string `json:"defaults,omitempty"`
 	// Unused is the list of the settings, among leader-sync, service-failover and batch-checks, that cannot affect the
 	// run.
 	Unused []string `json:"unused,omitempty"`
 }
+
+// Unlogged reports Execution.Unlogged.
+func (r *Result) Unlogged() bool { return r.Execution != nil && r.Execution.Unlogged }
 
 // NoCommitProtocol is Execution.Commit under deterministic execution, where shards do not vote.
 const NoCommitProtocol = "none"

@@ -59,6 +59,8 @@ func runs() []run {
 		failure := fault.Crash.Example
 		if p.Name == "detock" || p.Name == "slog" { // they cannot recover a node's memory
 			failure = "pause:n1@1s+2s"
+		} else if p.Leaderless { // a node cannot restart
+			failure = "crash:n1@1s"
 		}
 		protocol := "protocol=" + p.Name + " " + contended
 		all = append(all, run{p.Name, protocol + short}, run{p.Name + ", failure", protocol + lasting + thinking + "fault=" + failure})

@@ -323,4 +323,19 @@ var bugs = []bug{
 		"detock-unstable-component", "txnproto/internal/builtin/deterministic/detock/graph.go",
 		"return !before.stable && !before.onStack })", "return false })",
 	},
+	{ // two fast quorums need not intersect
+		"tapir-small-fast-quorum", "txnproto/internal/builtin/leaderless/tapir/client.go", "	return n - f/2\n", "	return max(f, 1)\n",
+	},
+	{ // as in the published validation, a write may precede a committed read
+		"tapir-forgotten-read", "txnproto/internal/builtin/leaderless/tapir/validator.go",
+		"		v.lastRead[read.Key] = max(v.lastRead[read.Key], r.ts)\n", "		_ = read\n",
+	},
+	{ // the coordinator keeps only the dependencies that the first replica of each shard has named
+		"janus-ignored-dependency", "txnproto/internal/builtin/leaderless/janus/coordinator.go",
+		"c.fast, c.deps = false, append(c.deps, deps...)", "c.fast = false",
+	},
+	{ // a replica orders a transaction without the dependencies of ancestors at other shards
+		"janus-ignored-ancestors", "txnproto/internal/builtin/leaderless/janus/inquiries.go",
+		"r.graph.commit(v, e.to)", "r.graph.commit(v, nil)",
+	},
 }

@@ -92,7 +92,7 @@ func (b bug) scope() []string {
 		return []string{"--read-path", "follower"}
 	case b.name == "no-hand-back": // it needs stored procedures, and a node that is cut off from a leader
 		return []string{"--protocol", "calvin,aria", "--fault-kinds", "partition,one-way,bridge"}
-	case prefix == "tidb", prefix == "slog", prefix == "detock": // they share a package with another protocol
+	case prefix == "tidb", prefix == "slog", prefix == "detock", prefix == "tapir", prefix == "janus": // their directory has several protocols
 		return []string{"--protocol", prefix}
 	case dir == "txnproto/internal/builtin/systems/", system == "calvin":
 		return []string{"--protocol", system}

@@ -39,7 +39,7 @@ func checkCompatibility(r *Run) error {
 	if err := c.checkCommit(); err != nil {
 		return err
 	}
-	return cmp.Or(c.checkFile(), c.checkSystem(), c.checkHomes(), c.checkFullReplication(), c.checkWritePath(), c.checkReadPath(), c.checkPageWrites(), c.checkTimestampSource())
+	return cmp.Or(c.checkFile(), c.checkSystem(), c.checkHomes(), c.checkFullReplication(), c.checkLeaderless(), c.checkWritePath(), c.checkReadPath(), c.checkPageWrites(), c.checkTimestampSource())
 }
 
 // checkCommit asks the commit protocol whether it is safe with the run's concurrency control protocol.

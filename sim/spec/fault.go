@@ -72,7 +72,7 @@ func (r *Run) FaultShape() fault.Shape {
 	}
 	return fault.Shape{
 		Nodes: r.Machines, Shards: r.Shards, Replicas: r.CopiesOfShard(), Clients: r.atStart().Clients, Zones: layout,
-		Services: services, LogicAtNodes: r.Logic == "node", OpenLoop: r.Rate > 0, Protocol: r.Protocol,
+		Services: services, LogicAtNodes: r.RunsAtNodes(), OpenLoop: r.Rate > 0, Protocol: r.Protocol,
 	}
 }
 

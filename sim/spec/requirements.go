@@ -79,6 +79,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.GrowingBackoff:     func(r *Run) bool { return r.retryReads("backoff-max") },
 	settingtable.SameKeys:           func(r *Run) bool { return !r.FreshKeys },
 
+	settingtable.WritesLog:       func(r *Run) bool { return !r.Leaderless() },
 	settingtable.SeveralReplicas: func(r *Run) bool { return r.Replicas > 1 },
 	settingtable.QuorumModel:     func(r *Run) bool { return r.Replication == "quorum" },
 	settingtable.RaftLibrary:     (*Run).usesRaft,

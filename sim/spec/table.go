@@ -253,7 +253,7 @@ func clientFields() []Field {
 		choiceField(Field{
 			Name: "logic", Group: groupClients, alternatives: usualValues,
 			Choices: oneOf("client", "node"),
-			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction or SQL statement; the default of calvin, aria, slog, detock and SQL)",
+			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction or SQL statement; the default of calvin, aria, slog, detock, janus and SQL)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolField(Field{
 			Name: "pipeline", Group: groupClients, alternatives: usualValues,

@@ -66,6 +66,9 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	if err != nil {
 		return nil, err
 	}
+	if p.Leaderless {
+		return nil, fmt.Errorf("protocol: %s commits by a quorum of replicas, and a schedule runs on one node: use simulate run or simulate explain", p.Name)
+	}
 	if execmode.NeedsFullReplication(p) {
 		return nil, fmt.Errorf("protocol: %s needs a replica in each of several regions, and a schedule runs on one node: use simulate run, or calvin", p.Name)
 	}

@@ -17,10 +17,10 @@ var (
 
 	protocols = zone{builtin, "txnproto/protocols", "txnproto/broken", "txnproto/locking/locktable", "txnproto/deterministic/replica"}
 	// commitProtocols and referenceProtocols are written as another module would write them.
-	commitProtocols    = zone{"txnproto/commit/calvin", "txnproto/commit/coordinatorlog", "txnproto/commit/parallel", "txnproto/commit/twophase"}
+	commitProtocols    = zone{"txnproto/commit/calvin", "txnproto/commit/coordinatorlog", "txnproto/commit/parallel", "txnproto/commit/quorum", "txnproto/commit/twophase"}
 	referenceProtocols = zone{
 		builtin + "/aria", builtin + "/bamboo", builtin + "/deterministic/detock", builtin + "/deterministic/slog",
-		builtin + "/maat", builtin + "/none", builtin + "/polaris",
+		builtin + "/leaderless", builtin + "/maat", builtin + "/none", builtin + "/polaris",
 	}
 )
 

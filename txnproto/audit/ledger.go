@@ -19,6 +19,9 @@ type Config struct {
 	// Staleness is how long before an attempt began the versions that it reads may have been
 	// superseded, as with skewed clocks. It is at least every bound of MaxStaleness.
 	Staleness time.Duration
+	// ReplicaLag, unless it is nil, returns the longest time so far for which a replica that serves reads has lacked an
+	// installed version. It adds to Staleness.
+	ReplicaLag func() time.Duration
 	// MaxStaleness returns the staleness bound of a transaction that has committed, or false if it
 	// has none. If it is nil, staleness is not checked.
 	MaxStaleness func(*txnproto.Info) (time.Duration, bool)
@@ -82,6 +85,9 @@ func (l *Ledger) horizon() event.Time {
 		if c := &l.clients[i]; c.open != nil {
 			oldest = min(oldest, c.began)
 		}
+	}
+	if l.ReplicaLag != nil {
+		oldest -= min(oldest, event.Time(l.ReplicaLag()))
 	}
 	return oldest - min(oldest, event.Time(l.Staleness))
 }

@@ -25,7 +25,7 @@
 // adds a shard's writes to the first message for it, and executes them before the role gets that
 // message, so a protocol needs no code for them; but see [WriteHandler].
 //
-// A protocol can also have processes that belong to no shard; see [Service].
+// A protocol can also have processes that belong to no shard, or do without leaders; see [Service] and [ReplicaEnv].
 //
 // Package twophase is the reference implementation. A protocol without a vote, in which the shards
 // execute whole transactions, is an [Executor].

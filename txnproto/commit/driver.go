@@ -52,10 +52,12 @@ type Session interface {
 	Setting() Setting
 	// SingleShard reports whether the attempt is known to access only one shard; see txnproto.Declarer.
 	SingleShard() bool
+	// Stats returns the counters of the run. REQUIRES: the controller is Leaderless.
+	Stats() *txnproto.ControlStats
 
 	// SendOutOfBand sends m once to a service or the leader of m.To, and fills in its Tx and OutOfBand.
 	// It is dropped if no leader is known. If MayFail, repeat it until it is answered: that also finds a
-	// new leader.
+	// new leader. Under a Leaderless controller, m.To is a replica, and a Tx that is set is kept; see [ReplicaEnv].
 	SendOutOfBand(m Message)
 	// MayFail and Timeout are as in Network.
 	MayFail() bool
@@ -87,6 +89,11 @@ type Round interface {
 	Release()
 	// Writes returns the buffered writes in key order.
 	Writes() []txnproto.Op
+	// Footprint returns what the attempt has read and buffered at participant i. It is the caller's to keep.
+	Footprint(i int) *Footprint
+	// Input returns the stored procedure of an attempt under a controller that is Leaderless and Sequenced. Its driver
+	// starts before the program has run, and finishes a rollback with Aborted and NoReason.
+	Input() *Input
 
 	// Send sends m to the current leader of participant i, and fills in its Tx, To and Ballot.
 	Send(i int, m Message)

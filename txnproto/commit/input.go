@@ -14,6 +14,8 @@ import (
 type Input struct {
 	Tx   txnproto.Info
 	Seed uint64 // determines its service times; see Message.Seed
+	// Procedure is set only by Round.Input.
+	Procedure *Procedure
 
 	// For the engine:
 	Call      int32      // the client's sequence number

@@ -48,6 +48,7 @@ type Setting struct {
 	Controller *txnproto.Protocol
 	Params     txnproto.Params // of the controller; empty in Protocol.Refuses
 	Timestamps TimestampSource
+	Geography  Geography // set only for a Leaderless controller, and not in Protocol.Refuses
 }
 
 // TimestampSource is where commit timestamps come from.

@@ -14,18 +14,43 @@ type Geography struct {
 	Regions, Partitions int
 	// Ordering is the region in which a protocol keeps what it has only once, such as a global log.
 	Ordering Region
+	// Leaderless says that the layout is instead that of a [ReplicaEnv]. The partitions are then the shards that a client
+	// knows, and region r is the r-th replica of each, in whatever zone. The first keeps the number of its partition.
+	Leaderless bool
 }
 
 // Shard returns a region's copy of a partition.
 func (g Geography) Shard(r Region, partition int) txnproto.ShardID {
+	if g.Leaderless {
+		return txnproto.ShardID(int(r)*g.Partitions + partition)
+	}
 	return txnproto.ShardID(partition*g.Regions + int(r))
 }
 
+// Copies returns a new slice with all copies of a partition.
+func (g Geography) Copies(partition int) []txnproto.ShardID {
+	copies := make([]txnproto.ShardID, g.Regions)
+	for r := range copies {
+		copies[r] = g.Shard(Region(r), partition)
+	}
+	return copies
+}
+
 // RegionOf returns the region of a shard.
-func (g Geography) RegionOf(s txnproto.ShardID) Region { return Region(int(s) % g.Regions) }
+func (g Geography) RegionOf(s txnproto.ShardID) Region {
+	if g.Leaderless {
+		return Region(int(s) / g.Partitions)
+	}
+	return Region(int(s) % g.Regions)
+}
 
 // PartitionOf returns the partition of a shard. Claim.Shard is always the first region's copy.
-func (g Geography) PartitionOf(s txnproto.ShardID) int { return int(s) / g.Regions }
+func (g Geography) PartitionOf(s txnproto.ShardID) int {
+	if g.Leaderless {
+		return int(s) % g.Partitions
+	}
+	return int(s) / g.Regions
+}
 
 // Replica is the controller of a shard under --full-replication; see txnproto.Protocol.NewReplica. It takes the
 // place of an [Executor] too: it orders the transactions that clients submit, and executes them in every region.

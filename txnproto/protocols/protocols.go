@@ -11,6 +11,8 @@ import (
 	_ "interleave/txnproto/internal/builtin/deterministic"
 	_ "interleave/txnproto/internal/builtin/deterministic/detock"
 	_ "interleave/txnproto/internal/builtin/deterministic/slog"
+	_ "interleave/txnproto/internal/builtin/leaderless/janus"
+	_ "interleave/txnproto/internal/builtin/leaderless/tapir"
 	_ "interleave/txnproto/internal/builtin/locking"
 	_ "interleave/txnproto/internal/builtin/maat"
 	_ "interleave/txnproto/internal/builtin/none"

@@ -40,7 +40,7 @@ func (*scheduleInput) kind() string { return "a schedule" }
 func (in *scheduleInput) protocols() []string {
 	names := in.parsed.Protocols()
 	for _, p := range txnproto.AllProtocols() {
-		if p.System != nil && !execmode.NeedsFullReplication(p) {
+		if p.System != nil && !p.Leaderless && !execmode.NeedsFullReplication(p) {
 			names = append(names, p.Name)
 		}
 	}

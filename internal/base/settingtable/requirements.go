@@ -18,6 +18,7 @@ var (
 	SchedulerThread      = &Requirement{"protocol", "a protocol with a scheduler thread, such as calvin", nil}
 	SequencerThread      = &Requirement{"protocol", "a protocol with a sequencer thread, such as calvin", nil}
 	ServicesWithStandbys = &Requirement{"protocol", "a timestamp oracle, or a system whose services fail over", nil}
+	WritesLog            = &Requirement{"protocol", "a protocol with a replicated log", nil}
 	SupportsCopies       = &Requirement{"protocol", "calvin, slog or detock", nil}
 
 	ClientClocks    = &Requirement{"timestamps", "timestamps clock", with("timestamps", "clock")}

@@ -145,17 +145,17 @@ var Rows = []Row{
 		Values: labels{"elected": "Elected", "preset": "Preset"},
 	},
 	{
-		Name: "leader-sync", Default: "serial", OmitDefault: true, Defaultable: true, Requires: all(Replicated, SeveralReplicas),
+		Name: "leader-sync", Default: "serial", OmitDefault: true, Defaultable: true, Requires: all(WritesLog, Replicated, SeveralReplicas),
 		Label:  "Leader's log sync",
 		Values: labels{"serial": "Before replication", "parallel": "During replication"},
 	},
 	{
-		Name: "log-writes", Default: "blocking", OmitDefault: true, Defaultable: true, Requires: all(Replicated),
+		Name: "log-writes", Default: "blocking", OmitDefault: true, Defaultable: true, Requires: all(WritesLog, Replicated),
 		Label:  "Log writes",
 		Values: labels{"blocking": "Blocking (as in hashicorp/raft)", "async": "Asynchronous"},
 	},
 	{
-		Name: "rpcs-in-flight", Choosable: true, Requires: all(Replicated, SeveralReplicas),
+		Name: "rpcs-in-flight", Choosable: true, Requires: all(WritesLog, Replicated, SeveralReplicas),
 		Label: "Requests in flight to a follower", AxisTitle: "Requests in flight to a follower",
 		Values: labels{"0": unlimited},
 	},

@@ -41,6 +41,8 @@ type cpuAccount struct {
 	turnWork time.Duration  // of turns not yet given to the CPU
 
 	reconnaissance []reconnaissanceCost // by client
+	// messages has the CPU time of the messages of a leaderless protocol, whose attempts may have no branch here.
+	messages map[txnproto.TxnID]time.Duration
 }
 
 // runningStage is a stage's thread, with its CPU time per transaction.
@@ -178,6 +180,13 @@ func (a *cpuAccount) takeReconnaissance(i *txnproto.Info) time.Duration {
 	return d
 }
 
+// takeMessages removes and returns the CPU time of an attempt's messages under a leaderless protocol.
+func (a *cpuAccount) takeMessages(txn txnproto.TxnID) time.Duration {
+	d := a.messages[txn]
+	delete(a.messages, txn)
+	return d
+}
+
 // closeBranch adds b's CPU and disk time to the node's totals for its outcome.
 func (a *cpuAccount) closeBranch(b *branch, o txnproto.Outcome) {
 	work := &a.h.node.Work
@@ -201,6 +210,9 @@ func (a *cpuAccount) closeBranch(b *branch, o txnproto.Outcome) {
 func (a *cpuAccount) pending() (cpu, disk time.Duration) {
 	for i := range a.reconnaissance {
 		cpu += a.reconnaissance[i].cpu
+	}
+	for _, d := range a.messages { // The order does not matter to a sum.
+		cpu += d
 	}
 	for _, b := range a.h.branches.slots {
 		if b.state != branchFree {

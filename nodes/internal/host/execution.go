@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/rng"
+	"interleave/nodes/internal/programs"
 	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -203,14 +204,26 @@ func (x *execution) readService() time.Duration {
 // Send implements commit.Execution.
 func (x *execution) Send(out commit.Message) {
 	out.Tx = x.in.Tx
-	x.r.h.lead.ToShard(x.r.h.env.pack(&out))
+	h := x.r.h
+	if m := h.env.pack(&out); out.To == commit.Client {
+		m.Parts = x.m.Parts
+		h.router.toClient(m)
+	} else {
+		h.lead.ToShard(m)
+	}
 }
 
 // Run implements commit.Execution.
 func (x *execution) Run(sets []*commit.ReadSet) {
 	c, m := x.r.h.c, x.busy()
 	x.bookRowWait(sets)
-	ran := c.Programs.Run(c.clients, &x.in.Tx, sets)
+	var ran wire.Ran
+	if p := x.in.Procedure; p != nil && p.Ops != nil {
+		ran = programs.RunPiece(p.Ops, sets[0], x.isLocal)
+		c.Copies.onPiece(x.in, x.r.h.shard, sets[0])
+	} else {
+		ran = c.Programs.Run(c.clients, &x.in.Tx, sets)
+	}
 	x.result = commit.Result{Outcome: ran.Outcome, Reason: ran.Reason, Wrote: int32(len(ran.Puts)), Puts: ran.Puts}
 	x.revisited = ran.Revisited
 	if ran.Pause > 0 {

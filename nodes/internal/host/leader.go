@@ -137,6 +137,9 @@ func (l *Leader) Stop() {
 	if h.traced() {
 		h.tracer.onStop()
 	}
+	if h.c.Copies != nil {
+		h.c.Copies.onStop(h.shard)
+	}
 	h.cpu.writeOff()
 	h.cpu.stopStages()
 	h.branches.abandonAll()

@@ -49,6 +49,8 @@ type Peers interface {
 	IsStale(m *wire.Message) bool
 	// TermOf returns the term of the leader that a message to s goes to, or 0 if none is known.
 	TermOf(s txnproto.ShardID) uint64
+	// RoundTrip implements commit.ReplicaEnv.
+	RoundTrip(a, b txnproto.ShardID) time.Duration
 }
 
 // Scheduler runs a host's later steps. A message comes back through Leader.Handle, unless the term ends.

@@ -17,6 +17,7 @@ const (
 	Sequenced                 // as Interactive, but the client first obtains a position in a global order
 	Deterministic             // the client submits the transaction, and the shards order and execute it
 	Replicated                // as Deterministic, but every region executes it on its own copy of the rows
+	Leaderless                // the client coordinates all replicas; see commit.ReplicaEnv
 )
 
 // AtShards reports whether the shards execute the programs.
@@ -88,6 +89,11 @@ func (h *Host) assemble() {
 		r := newReplicated(h)
 		h.mode = r
 		h.ctl = r.newReplica()
+	case Leaderless:
+		l := newLeaderless(h)
+		h.mode, h.ctl = l, cfg.Protocol.New(h, cfg.Params)
+		h.role = h.c.commit.New(&replicaEnv{commitEnv: &h.env, runner: l.runner})
+		return
 	default:
 		panic("nodes: unknown execution mode")
 	}

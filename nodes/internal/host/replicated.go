@@ -71,7 +71,7 @@ func (r *replicated) onApplied(a shardlog.Applied) {
 
 // install needs no log entry, because every region derives the writes from the input.
 func (r *replicated) install(in *commit.Input, puts []txnproto.Put, _ commit.Note) {
-	r.h.machine.InstallUnlogged(puts)
+	r.h.machine.InstallUnlogged(&in.Tx, puts)
 	r.h.c.Regions.onInstall(in.Tx.ID, r.h.shard, puts)
 }
 

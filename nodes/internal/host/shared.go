@@ -26,7 +26,7 @@ type Config struct {
 	Protocol  *txnproto.Protocol
 	Params    txnproto.Params
 	Commit    *commit.Protocol
-	Geography *commit.Geography // nil without full replication
+	Geography *commit.Geography // nil without full replication or a leaderless protocol
 
 	Mode          Mode
 	ExposesWrites bool // the controller is a txnproto.Exposer, and numbers the versions
@@ -93,6 +93,7 @@ type Shared struct {
 	Latches     hardware.Latches    // unused without Config.Latch
 	Programs    programs.Results    // empty unless the shards execute the programs
 	Regions     *Regions            // nil without full replication
+	Copies      *Copies             // nil unless the protocol is leaderless
 	Recorder    *causality.Recorder // nil unless the run is explained
 	// OldestSnapshot is a lower bound on the snapshots of follower reads. It is 0 without them.
 	OldestSnapshot txnproto.Timestamp
@@ -131,7 +132,9 @@ func NewShared(cfg Config, loop *event.Loop, pool *wire.Pool) *Shared {
 	}
 	c.commit.setting = commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle)
 	c.commit.setting.Params = cfg.Params
-	if cfg.Geography != nil {
+	if cfg.Mode == Leaderless {
+		c.Copies, c.commit.setting.Geography = newCopies(c), *cfg.Geography
+	} else if cfg.Geography != nil {
 		c.Regions = newRegions(c, *cfg.Geography)
 	}
 	if cfg.Protocol.Coarse != nil {
@@ -158,6 +161,9 @@ func (c *Shared) Control() txnproto.ControlStats {
 	}
 	return sum
 }
+
+// Stats returns the counters of a shard.
+func (c *Shared) Stats(s txnproto.ShardID) *txnproto.ControlStats { return &c.control[s] }
 
 // Decided returns the number of the controllers' final answers.
 func (c *Shared) Decided() uint64 { return c.decided }

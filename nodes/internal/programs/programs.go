@@ -61,6 +61,13 @@ func (r *Results) Discard(txn txnproto.TxnID) { delete(r.kept, txn) }
 // Len is the number of results that are kept.
 func (r *Results) Len() int { return len(r.kept) }
 
+// SameRows reports whether a program would get the same result from two sets.
+func SameRows(a, b *commit.ReadSet) bool {
+	first, _ := summarize([]*commit.ReadSet{a})
+	second, _ := summarize([]*commit.ReadSet{b})
+	return first == second
+}
+
 // golden is 2^64 divided by the golden ratio, a multiplier that spreads consecutive numbers.
 const golden = 0x9e3779b97f4a7c15
 

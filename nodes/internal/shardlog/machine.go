@@ -139,7 +139,9 @@ func (m *Machine) RunAhead(e *Entry) {
 
 // InstallUnlogged commits rows that the shard has derived from logged inputs, and fills in their versions. The other
 // replicas of this log do not get them.
-func (m *Machine) InstallUnlogged(puts []txnproto.Put) { m.install(puts, &Entry{}) }
+func (m *Machine) InstallUnlogged(tx *txnproto.Info, puts []txnproto.Put) {
+	m.install(puts, &Entry{TS: tx.TS})
+}
 
 // finish ends a participant's branch, and returns a record, in no table, whose Puts are what it has
 // installed.

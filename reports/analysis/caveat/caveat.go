@@ -44,6 +44,7 @@ const (
 	LongerDeadline  Kind = "longer-deadline"  // it leads by commits that would miss the rival's deadline; value is their share
 	Weaker          Kind = "weaker"           // it guarantees less isolation than the rival, or serves stale reads
 	Async           Kind = "async"            // it can lose commits with a region, unlike the rival
+	Unlogged        Kind = "unlogged"         // it loses commits if a majority of a shard's replicas fails, unlike the rival
 	UnequalSettings Kind = "unequal-settings" // it leads with settings that it chose itself, and that the rival lacks
 	FewerLatches    Kind = "fewer-latches"    // it leads without latches in steps where the rival has them, and the rival waits for latches
 	KeyHints        Kind = "key-hints"        // it leads with a policy that knows keys in advance, unlike those of the rival

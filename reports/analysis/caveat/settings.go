@@ -30,6 +30,9 @@ func OfLead(leader Side, behind, all []Side) List {
 		if isAsync && (leader.chose(fullReplication) && !leader.sameProtocol(rival) || leader.derives(fullReplication)) {
 			advantages, advice = append(advantages, fullReplication), advice.Set(fullReplication, "sync")
 		}
+		if leader.Runs[0].Unlogged() && !rival.Runs[0].Unlogged() && rival.valueOf("fsync") != "0s" {
+			advantages, advice = append(advantages, "fsync"), advice.Set("fsync", "0s")
+		}
 		if leader.hasFewerReplicas(rival) {
 			advantages = append(advantages, "replicas")
 			for _, setting := range replicaSettings {
@@ -50,7 +53,7 @@ func OfLead(leader Side, behind, all []Side) List {
 func (s Side) gainsBy(setting string, rival Side) bool {
 	switch setting {
 	case "logic":
-		return s.Runs[0].Settings().StoredProcedures
+		return s.Runs[0].Settings().StoredProcedures && !(s.fixes(setting) && rival.fixes(setting))
 	case "write-path", "pipeline": // A stored procedure has no round trips for them to save.
 		saves := s.valueOf(setting) != settingtable.Default(setting)
 		return saves && !rival.fixes(setting) && !rival.Runs[0].Settings().StoredProcedures
@@ -130,7 +133,8 @@ func (s Side) chose(setting string) bool { return runset.OwnSettings(s.Runs[0])[
 // fixes reports whether the design of the protocol allows only one value of a setting.
 func (s Side) fixes(setting string) bool {
 	p, known := txnproto.ProtocolNamed(s.Runs[0].Protocol())
-	return s.Runs[0].FixedSettings[setting] != "" || setting == "write-path" && known && execmode.WhyUnbuffered(p) != ""
+	return s.Runs[0].FixedSettings[setting] != "" || setting == "logic" && known && p.Leaderless ||
+		setting == "write-path" && known && execmode.WhyUnbuffered(p) != ""
 }
 
 func (s Side) sameProtocol(o Side) bool {
@@ -157,7 +161,7 @@ func (s Side) valueOf(setting string) string {
 	switch e := runset.Execution(r); {
 	case setting == "leader-sync" && known && p.Avoids[txnproto.CostReplication] != "": // its commits do not wait for that log
 		return ""
-	case slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
+	case setting == "log-writes" && e.Unlogged, slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
 		return ""
 	case setting == "commit":
 		return e.Commit

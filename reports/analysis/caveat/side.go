@@ -51,6 +51,9 @@ func against(m metric.Metric, s, rival Side) List {
 	if s.Runs[0].RegionLoss != nil && rival.Runs[0].RegionLoss == nil {
 		all = append(all, Caveat{Kind: Async})
 	}
+	if s.Runs[0].Unlogged() && !rival.Runs[0].Unlogged() {
+		all = append(all, Caveat{Kind: Unlogged})
+	}
 	for i := range all {
 		all[i].Side, all[i].Rival = s.Name, rival.Name
 	}

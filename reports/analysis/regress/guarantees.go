@@ -14,7 +14,7 @@ import (
 // digests, because a protocol can withdraw a promise without changing an event.
 func (rep *Report) checkGuarantees(pairs []pair) {
 	old, new := caveatSides(pairs)
-	weaker := caveat.Against(new, old).Only(caveat.Weaker, caveat.Async)
+	weaker := caveat.Against(new, old).Only(caveat.Weaker, caveat.Async, caveat.Unlogged)
 	if len(weaker) == 0 && losesLevel(pairs[0]) {
 		weaker = caveat.List{{Kind: caveat.Weaker, Side: NewSide, Rival: OldSide, Detail: new.Runs[0].Isolation.Promised}}
 	}

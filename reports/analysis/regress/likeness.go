@@ -48,7 +48,7 @@ func caveatsOf(pairs []pair, work workChange) caveat.List {
 	if slices.ContainsFunc(pairs, pair.newlyFailed) || pairs[0].lostPeak() {
 		is = is.Without(caveat.Failed, caveat.Unstable, caveat.NoPeak)
 	}
-	between := slices.DeleteFunc(slices.Concat(caveat.Against(new, old).Without(caveat.Weaker, caveat.Async), caveat.Against(old, new)), caveat.Caveat.OtherWork)
+	between := slices.DeleteFunc(slices.Concat(caveat.Against(new, old).Without(caveat.Weaker, caveat.Async, caveat.Unlogged), caveat.Against(old, new)), caveat.Caveat.OtherWork)
 	if work.Kind != "" {
 		between = append(between, work.Caveat)
 	}

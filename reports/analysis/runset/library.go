@@ -9,7 +9,7 @@ import (
 func LibraryShare(results []*result.Result) []note.Note {
 	var counts note.Args
 	for _, r := range results {
-		if r.Measured == nil && r.Settings().Replication == "raft" {
+		if r.Measured == nil && r.Settings().Replication == "raft" && !r.Unlogged() {
 			if counts.Total++; !r.RaftModel {
 				counts.Count++
 			}

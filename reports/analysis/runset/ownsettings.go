@@ -74,8 +74,8 @@ func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
 	return one && !splits(row.Name, row.RequiredSettings(), s.Results)
 }
 
-// Qualifier returns the suffix for the name of a protocol that runs stored procedures, replicates asynchronously or
-// has fewer replicas, while others do not. Otherwise it returns "".
+// Qualifier returns the suffix for the name of a protocol that runs stored procedures, replicates asynchronously,
+// writes no log or has fewer replicas, while others do not. Otherwise it returns "".
 func (s *Set) Qualifier(r *result.Result) string {
 	if all := s.Qualifiers(r); all != nil {
 		return " (" + strings.Join(all, ", ") + ")"
@@ -93,6 +93,9 @@ func (s *Set) Qualifiers(r *result.Result) (all []string) {
 	}
 	if n := Replicas(r); 0 < n && n < s.mostReplicas {
 		all = append(all, "replicas "+strconv.Itoa(n))
+	}
+	if s.mixesLogging && r.Unlogged() {
+		all = append(all, "no log")
 	}
 	return all
 }

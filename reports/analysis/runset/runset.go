@@ -26,6 +26,7 @@ type Set struct {
 	mixesDurability bool
 	// mostReplicas is the largest number of replicas if the spec derives it from the protocol, and otherwise 0.
 	mostReplicas int
+	mixesLogging bool // some runs write a log
 }
 
 // New determines which settings vary among the results, other than the ignored ones.
@@ -63,6 +64,7 @@ func New(results []*result.Result, ignored ...string) *Set {
 	s.findCovarying()
 	s.findMostReplicas()
 	s.mixesLogic = s.variesOnlyByProtocol("logic")
+	s.mixesLogging = slices.ContainsFunc(results, func(r *result.Result) bool { return !r.Unlogged() })
 	s.mixesDurability = !s.Varies("full-replication") && slices.ContainsFunc(results, func(r *result.Result) bool { return r.RegionLoss == nil })
 	return s
 }

@@ -67,6 +67,7 @@ var advantages = map[string]string{
 	"leader-sync": "replicates its log while writing it to disk",
 	"write-path":  "sends its writes with the commit request",
 	"pipeline":    "sends operations without waiting for earlier ones",
+	"fsync":       "waits for no disk",
 	"shards":      "has a single shard",
 	"replicas":    "keeps fewer replicas of its data",
 

@@ -75,6 +75,9 @@ var table = []row{
 	{kind: caveat.Async, mark: "async", yieldsTo: note.RegionLoss, text: func(c statement) string {
 		return c.side + " can lose commits with a region, unlike " + c.rival
 	}},
+	{kind: caveat.Unlogged, mark: "no log", text: func(c statement) string {
+		return c.side + " loses commits if most replicas of a shard crash, unlike " + c.rival
+	}},
 	{kind: caveat.UnequalSettings, mark: "unequal settings", text: unequalSettings},
 	{kind: caveat.FewerLatches, mark: "fewer latches", text: func(c statement) string {
 		return c.side + " takes no latch for " + prose.JoinAnd(strings.Split(c.Detail, ",")) + ", which may explain its lead over " + c.rival

@@ -423,6 +423,9 @@ func (d *drawer) drawPlan(timeouts spec.Timeouts) bool {
 			d.scale(&plan[i])
 		}
 		d.makePermanent(plan, shape)
+		if d.run.Leaderless() {
+			plan = withoutRecovery(plan, shape)
+		}
 		if len(plan) > 0 {
 			d.c.plan = plan
 			return true
@@ -459,6 +462,25 @@ func (d *drawer) makePermanent(plan fault.Plan, shape fault.Shape) {
 		}
 		f.Duration, left, mayCrash = 0, left-1, mayCrash && !f.Kind.StopsNodes()
 	}
+}
+
+// withoutRecovery adapts a plan to a protocol that has no recovery. Clients stay alive, and a minority of each shard's
+// replicas stops for good.
+func withoutRecovery(plan fault.Plan, shape fault.Shape) (kept fault.Plan) {
+	spare := (shape.Replicas - 1) / 2
+	for _, f := range plan {
+		switch {
+		case f.Kind == fault.ClientDeath:
+			continue
+		case !f.Kind.StopsNodes():
+		case spare > 0 && len(f.A) == 1 && f.A[0].Role < fault.RoleNodes:
+			f.Duration, spare = 0, spare-1
+		default:
+			continue
+		}
+		kept = append(kept, f)
+	}
+	return kept
 }
 
 // drawLoad spreads a budget of requests over the run.

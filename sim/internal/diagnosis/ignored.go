@@ -61,6 +61,9 @@ var ignoreRules = []struct {
 		}
 		return message.Sprintf("(%v gives every node its CPUs)", message.Setting("shared-cpus"))
 	}},
+	{"fsync cpu-log log-syncs log-batch disk-sync lease initial-leaders", func(r *run) message.Message {
+		return when(r.result.Unlogged(), "on commits (it writes no log, and has no leaders)")
+	}},
 	{"log-syncs", func(r *run) message.Message { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
 	{"disk-sync", func(r *run) message.Message { return when(r.Settings.Fsync == 0, freeSyncs) }},
 	{"latch", func(r *run) message.Message { return when(!r.Used.LatchWaits, "(nothing waited for a latch)") }},
@@ -217,7 +220,7 @@ func (r *run) whyNotPipelined() message.Message {
 		return nil
 	case r.Settings.SQL:
 		return message.Text("(SQL statements access one row at a time)")
-	case r.Protocol.InOrder:
+	case r.Protocol.InOrder, r.result.Unlogged() && r.Settings.Logic == "node":
 		return r.whyLogicNode("sends whole transactions")
 	case r.Protocol.OrderMatters:
 		return message.Text("beyond reordering operations (the protocol cannot send them in parallel)")

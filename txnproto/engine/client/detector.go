@@ -242,7 +242,9 @@ func (d *detector) expire() {
 				d.nextHost()
 			} else if c.deadline <= s.now() {
 				d.leaders.onTimeout(c.shard)
-				if b := s.branches.find(c.shard); b != nil && s.readsStale() {
+				if s.c.cfg.Protocol.Leaderless {
+					d.replicas.avoid(d, c.node)
+				} else if b := s.branches.find(c.shard); b != nil && s.readsStale() {
 					d.replicas.avoid(d, b.node)
 				}
 			}
@@ -306,7 +308,10 @@ func (d *detector) keepAliveOutsideShards() {
 func (d *detector) keepAlive(shard txnproto.ShardID) {
 	s := d.s
 	node, _ := d.leaders.lookup(shard)
-	if s.readsStale() && !d.isRecent(s.router.sentAt) {
+	if s.c.cfg.Protocol.Leaderless {
+		node, _ = s.router.replicaFor(shard)
+	}
+	if s.readsNearby() && !d.isRecent(s.router.sentAt) {
 		if i := slices.IndexFunc(d.calls, func(c pendingCall) bool { return c.shard == shard }); i >= 0 {
 			node = d.calls[i].node
 		}
@@ -373,7 +378,7 @@ func (d *detector) accept(m *wire.Message) bool {
 func (d *detector) onReset(node txnproto.NodeID) {
 	s := d.s
 	d.leaders.onReset(node)
-	if s.c.cfg.Staleness > 0 {
+	if s.c.cfg.readsReplicas() {
 		d.replicas.avoid(d, node)
 	}
 	at := max(s.now(), d.resetAt)

@@ -25,6 +25,7 @@ func newDeterministic(s *session, inner execution) *deterministic {
 		claims:   &d.claims,
 		executor: deterministicExecutor{s: s, claims: &d.claims, cache: rowCache{s: s}},
 	}
+	s.procedure = &d.submission
 	return d
 }
 
@@ -33,11 +34,14 @@ func (d *deterministic) begin() { d.find(&d.claims) }
 // onClaims submits the attempt to a sequencer, now that its read/write set is known. A program that accesses no rows
 // needs no shard, so the session runs that program itself.
 func (d *deterministic) onClaims(first txnproto.ShardID) {
-	if first == noShard {
+	switch {
+	case first == noShard:
 		d.execution.begin()
-		return
+	case d.s.c.cfg.Protocol.Leaderless:
+		d.s.submitToReplicas()
+	default:
+		d.s.commit.startWith(&d.submission)
 	}
-	d.s.commit.startWith(&d.submission)
 }
 
 // deterministicCommit submits an attempt to a sequencer and waits for the outcome. The sequencer's shard reports

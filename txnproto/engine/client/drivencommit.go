@@ -40,6 +40,8 @@ type drivenCommit struct {
 	// reply is the reply that the driver is handling. If the reply ends the current set of parallel calls, endRound
 	// adds the time of the reply's call to the attempt's latency breakdown.
 	reply *wire.Message
+	// cause is the answer of a leaderless protocol that the driver is handling, if it is about the current attempt.
+	cause *wire.Message
 	// inRound is true if the running method has used Call to begin a round: a set of parallel requests to
 	// participants.
 	inRound bool
@@ -82,7 +84,9 @@ func (d *drivenCommit) start(s *session) {
 
 // receive handles a message of the commit protocol, unless it is stale.
 func (d *drivenCommit) receive(m *wire.Message) {
-	if s := d.s; m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
+	if s := d.s; s.c.cfg.Protocol.Leaderless && m.Kind >= wire.FirstProtocolKind {
+		d.onAnswer(m)
+	} else if m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
 		d.onReply(s, m)
 	}
 }
@@ -176,6 +180,8 @@ func (d *drivenCommit) Join(shard txnproto.ShardID) int {
 // driverSession.SendOutOfBand. A service has no leader or term to look up, so a message to it is sent directly.
 func (d *drivenCommit) SendOutOfBand(out commit.Message) {
 	switch s := d.s; {
+	case s.c.cfg.Protocol.Leaderless:
+		d.sendToReplica(&out)
 	case out.To >= commit.Client:
 		d.driverSession.SendOutOfBand(out)
 	case !s.detector.isDown():
@@ -346,11 +352,17 @@ func (d *drivenCommit) Finish(o txnproto.Outcome, reason txnproto.AbortReason) {
 		s.attempt.onKilled(reason)
 		return
 	}
-	if s.state != stateCommit || o == txnproto.Undecided || (o == txnproto.Aborted) != (reason != txnproto.NoReason) {
+	rolledBack := s.procedure != nil && o == txnproto.Aborted && reason == txnproto.NoReason
+	if s.state != stateCommit || o == txnproto.Undecided || (o == txnproto.Aborted) != (reason != txnproto.NoReason) && !rolledBack {
 		panic(fmt.Sprintf("client: %v: the commit driver calls Finish(%v, %v): want one call, committed or aborted with a reason", d.s.tx.ID, o, reason))
 	}
+	d.chargeCause()
 	d.endRound()
 	s.branches.clear() // the driver notifies the participants
+	if rolledBack {
+		s.request.onFinished(EndRolledBack)
+		return
+	}
 	if o == txnproto.Aborted {
 		s.attempt.abort(reason)
 		return

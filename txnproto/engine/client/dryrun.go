@@ -166,7 +166,7 @@ func (d *dryRun) completeRow(row txnproto.Row) {
 	case op.Kind == txnproto.Insert && op.Try && row.Exists:
 		result.Refused = txnproto.Constraint
 	case op.Kind.Writes():
-		d.writes = append(d.writes, dryWrite{afterWrite(op, row.Value), d.s.savepoints.latest})
+		d.writes = append(d.writes, dryWrite{wire.AfterWrite(op, row.Value), d.s.savepoints.latest})
 		d.latest[op.Key] = len(d.writes)
 	}
 	d.then.onResult(d.s.c.result(result))

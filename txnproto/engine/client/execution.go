@@ -74,7 +74,7 @@ func (hs messageHooks) afterReceive(m *wire.Message) {
 //	  intercepted     the driver is a commit.Interceptor      the driver also takes part in the operations
 //	  predeclared     execmode.Predeclared                    locks the read and write set first
 //	  sequenced       execmode.Sequenced, no Config.AtNodes   obtains a position in the global order first
-//	  deterministic   execmode.Sequenced and Config.AtNodes   the shards run the program in the global order
+//	  deterministic   the same, with AtNodes or Leaderless    the shards run the program in the global order
 //	earlyRelease      execmode.ReleasesEarly                  announces the lock point
 //	buffered          Config.BufferWrites                     keeps the writes until the commit
 func newExecution(s *session) execution {
@@ -95,7 +95,7 @@ func newExecution(s *session) execution {
 		e = newIntercepted(s, e, interceptor)
 	case mode == execmode.Predeclared:
 		e = newPredeclared(s, e)
-	case mode == execmode.Sequenced && cfg.AtNodes:
+	case mode == execmode.Sequenced && (cfg.AtNodes || cfg.Protocol.Leaderless):
 		e = newDeterministic(s, e)
 	case mode == execmode.Sequenced:
 		e = newSequenced(s, e)

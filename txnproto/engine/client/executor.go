@@ -23,7 +23,7 @@ func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire
 	if refused {
 		return wire.Ran{Outcome: txnproto.Aborted, Reason: txnproto.Reconnaissance}
 	}
-	return s.commit.strategy.(*deterministicCommit).executor.execute(rows)
+	return s.procedure.executor.execute(rows)
 }
 
 // deterministicExecutor runs the program of an attempt that was submitted to a sequencer. The program runs on the

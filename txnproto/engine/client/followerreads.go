@@ -85,6 +85,9 @@ func (r *router) nearestReplica(shard txnproto.ShardID) (txnproto.NodeID, bool) 
 	if node, ok := s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, avoided); ok {
 		return node, true
 	}
+	if s.c.cfg.Protocol.Leaderless { // All are avoided, and none is a leader.
+		return s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, nil)
+	}
 	return r.leader(shard)
 }
 

@@ -48,6 +48,8 @@ func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) { return
 // route returns the node for an operation on shard, or false if none is known.
 func (r *router) route(shard txnproto.ShardID, followerRead bool) (txnproto.NodeID, bool) {
 	switch s := r.s; {
+	case s.c.cfg.Protocol.Leaderless:
+		return r.replicaFor(shard)
 	case followerRead:
 		return r.nearestReplica(shard)
 	case s.detector != nil:

@@ -1,6 +1,9 @@
 package client
 
-import "interleave/txnproto"
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/engine/wire"
+)
 
 // rowCache holds copies of rows that the attempt has locked, so that the program can access them without sending
 // messages. Writes are applied in place. Each write is also recorded in an undo log, for rollbacks to savepoints.
@@ -57,7 +60,7 @@ func (c *rowCache) apply(op *txnproto.Op, at int) (*txnproto.Result, txnproto.Ab
 	}
 	if op.Kind.Writes() {
 		c.undo = append(c.undo, undoRecord{at, row, s.savepoints.latest})
-		c.rows[at] = afterWrite(op, row.Value)
+		c.rows[at] = wire.AfterWrite(op, row.Value)
 	}
 	if !op.Kind.Reads() {
 		row = txnproto.Row{Key: op.Key}

@@ -32,19 +32,3 @@ func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached boo
 	}
 	return rows, false
 }
-
-// afterWrite returns the row that results from the write operation op. The argument before is the row's previous
-// value.
-func afterWrite(op *txnproto.Op, before txnproto.Value) txnproto.Row {
-	r := txnproto.Row{Key: op.Key, Value: op.Value, Exists: true, Own: true}
-	switch op.Kind {
-	case txnproto.Write, txnproto.Insert:
-	case txnproto.Modify:
-		r.Value += before
-	case txnproto.Delete:
-		r.Value, r.Exists = 0, false
-	default:
-		panic("client: not a write: " + op.Kind.String())
-	}
-	return r
-}

@@ -85,6 +85,8 @@ type session struct {
 	// driver receives the messages of a commit protocol that the client coordinates (a commit.Driver). It is nil
 	// under other commit protocols.
 	driver *drivenCommit
+	// procedure is nil unless the shards run the programs; see the deterministic type.
+	procedure *deterministicCommit
 }
 
 // init initializes the session and its components. The components point back to the session, so the session must

@@ -67,7 +67,7 @@ func (w *writeBuffer) truncate(n int) {
 func onOneRow(op *txnproto.Op) bool { return op.Kind <= txnproto.Delete }
 
 // ownRow returns the row that results from a buffered write.
-func ownRow(write *txnproto.Op) txnproto.Row { return afterWrite(write, 0) }
+func ownRow(write *txnproto.Op) txnproto.Row { return wire.AfterWrite(write, 0) }
 
 // set buffers a write. The argument row is the state of the row after the write operation op.
 func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
@@ -103,7 +103,7 @@ func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.R
 	case op.Kind == txnproto.Insert && row.Exists:
 		return row, false
 	}
-	w.set(op, afterWrite(op, row.Value))
+	w.set(op, wire.AfterWrite(op, row.Value))
 	if !op.Kind.Reads() {
 		row = txnproto.Row{Key: op.Key}
 	}

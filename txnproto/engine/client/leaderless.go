@@ -1,0 +1,124 @@
+package client
+
+import (
+	"slices"
+
+	"interleave/internal/kernel/event"
+	"interleave/internal/kernel/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/commitwire"
+	"interleave/txnproto/engine/wire"
+)
+
+// This file has what a session does differently under txnproto.Protocol.Leaderless. It reads at the nearest replica, as
+// follower reads do. Its commit.Driver exchanges only out-of-band messages, also after their attempt has ended.
+
+// readsNearby reports whether the attempt's operations go to the nearest replica that answers.
+func (s *session) readsNearby() bool { return s.c.cfg.Protocol.Leaderless || s.readsStale() }
+
+// readsReplicas reports whether that is so for some attempts.
+func (cfg *Config) readsReplicas() bool { return cfg.Protocol.Leaderless || cfg.Staleness > 0 }
+
+// replicaFor returns the node for an operation on shard. An attempt stays with the replica that has its branch.
+func (r *router) replicaFor(shard txnproto.ShardID) (txnproto.NodeID, bool) {
+	if b := r.s.branches.find(shard); b != nil && b.node != noNode {
+		return b.node, true
+	}
+	return r.nearestReplica(shard)
+}
+
+// submitToReplicas starts the driver on a stored procedure, with a participant for each shard that has claims.
+func (s *session) submitToReplicas() {
+	for _, claim := range s.procedure.claims.list {
+		if s.branches.find(claim.Shard) == nil {
+			s.branches.add(claim.Shard)
+		}
+	}
+	s.commit.startWith(s.driver)
+}
+
+func (d *drivenCommit) Stats() *txnproto.ControlStats {
+	return d.s.c.cluster.(interface{ ClientStats() *txnproto.ControlStats }).ClientStats()
+}
+
+// sendToReplica implements SendOutOfBand.
+func (d *drivenCommit) sendToReplica(out *commit.Message) {
+	s := d.s
+	if out.Tx.ID == 0 {
+		out.Tx = s.tx
+	}
+	m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, noNode)
+	if d.outOfBandSent++; out.Seed == 0 {
+		out.Seed = rng.Hash(commit.Seed(m.Key, out.Kind, out.To), d.outOfBandSent)
+	}
+	out.OutOfBand = true
+	commitwire.Pack(m, out)
+	m.From, m.OpSeq = commit.Client, 0
+	if out.Tx.ID == s.tx.ID && d.active() {
+		if d.cause != nil {
+			m.Parts, m.Flight = d.cause.Parts, d.cause.Flight
+		}
+		if w := s.c.cfg.Watcher; w != nil && d.MayFail() {
+			w.Sent(m, s.now(), event.Never)
+		}
+	}
+	s.c.cluster.FromClient(s.id, m)
+}
+
+// onAnswer passes a replica's message to the driver.
+func (d *drivenCommit) onAnswer(m *wire.Message) {
+	if m.Tx.ID == d.s.tx.ID {
+		d.cause = m
+	}
+	commitwire.Unpack(&d.inbox, m)
+	d.driver.Reply(d, &d.inbox)
+	d.cause = nil
+}
+
+// chargeCause charges the attempt with the latency of the answer that ends its commit. That includes the earlier rounds,
+// because each request starts with the latency of the answer that has led to it.
+func (d *drivenCommit) chargeCause() {
+	m, a := d.cause, &d.s.attempt
+	if d.cause = nil; m == nil {
+		return
+	}
+	if until := d.charged.Add(m.Parts.Sum() + m.Flight); until <= d.s.now() {
+		a.parts.Add(&m.Parts)
+		a.charge(wire.PartNetwork, m.Flight)
+		d.charged = until
+	}
+}
+
+func (d *drivenCommit) Footprint(i int) *commit.Footprint {
+	s, shard, f := d.s, d.participants[i].Shard, &commit.Footprint{}
+	for _, r := range s.reads.rows {
+		if s.c.cluster.ShardOf(r.Key) == shard {
+			f.Reads = append(f.Reads, commit.ReadVersion(r))
+		}
+	}
+	for _, scan := range s.reads.scans {
+		if scan.Shard == shard && scan.Lo < scan.Hi {
+			seen := make([]commit.ReadVersion, len(scan.Seen))
+			for j, r := range scan.Seen {
+				seen[j] = commit.ReadVersion(r)
+			}
+			f.Scans = append(f.Scans, commit.ScannedRange{Lo: scan.Lo, Hi: scan.Hi, Seen: seen})
+		}
+	}
+	for _, op := range d.Writes() {
+		if s.c.cluster.ShardOf(op.Key) == shard {
+			f.Puts = append(f.Puts, txnproto.Put{Key: op.Key, Value: op.Value, Deleted: op.Kind == txnproto.Delete})
+		}
+	}
+	return f
+}
+
+func (d *drivenCommit) Input() *commit.Input {
+	s := d.s
+	p := &commit.Procedure{Claims: slices.Clone(s.procedure.claims.list), Shards: len(d.participants)}
+	if program, ok := s.request.prog.(txnproto.Separable); ok {
+		p.Ops, _ = program.Pieces(nil)
+	}
+	return &commit.Input{Tx: s.tx, Seed: s.request.key(), Since: s.now(), Procedure: p}
+}

@@ -1,0 +1,218 @@
+package leaderless_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+func expand(settings string) ([]spec.Run, error) {
+	s := spec.New()
+	for setting := range strings.FieldsSeq("distribution=uniform extend=none " + settings) {
+		name, value, _ := strings.Cut(setting, "=")
+		if err := s.Set(name, value); err != nil {
+			return nil, err
+		}
+	}
+	return s.Expand()
+}
+
+func specOf(t *testing.T, settings string) spec.Run {
+	t.Helper()
+	runs, err := expand(settings)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return runs[0]
+}
+
+func run(t *testing.T, settings string) *reports.Result {
+	t.Helper()
+	r, err := sim.Run(t.Context(), specOf(t, settings), sim.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != reports.VerdictOK || r.Committed == 0 {
+		t.Fatalf("%s %s, %d commits: %s", r.Verdict, r.Why, r.Committed, r.Command)
+	}
+	return r
+}
+
+// A world has a replica of each shard in each of its first n zones. Two more zones have only clients.
+type world struct {
+	n   int
+	rtt [][]float64 // in milliseconds
+}
+
+func drawWorld(seed uint64, n int) world {
+	random, w := rand.New(rand.NewPCG(seed, uint64(n))), world{n: n}
+	for i := range n + 2 {
+		w.rtt = append(w.rtt, slices.Repeat([]float64{0.2}, n+2))
+		for j := range i {
+			w.rtt[i][j] = float64(20 + random.IntN(200))
+			w.rtt[j][i] = w.rtt[i][j]
+		}
+	}
+	return w
+}
+
+func (w world) settings(protocol string) string {
+	var rows []string
+	for i, row := range w.rtt {
+		rows = append(rows, fmt.Sprintf("z%d=%s", i, strings.ReplaceAll(strings.Trim(fmt.Sprint(row), "[]"), " ", "/")))
+	}
+	return fmt.Sprintf("protocol=%s network=rtt:%s nodes=%d replicas=%[3]d ", protocol, strings.Join(rows, ";"), w.n)
+}
+
+// nearest returns the replicas in order of their distance from a zone.
+func (w world) nearest(zone int) (replicas []int) {
+	for i := range w.n {
+		replicas = append(replicas, i)
+	}
+	slices.SortStableFunc(replicas, func(a, b int) int { return int(w.rtt[zone][a] - w.rtt[zone][b]) })
+	return replicas
+}
+
+// oneWay draws a latency, as docs/reference/cluster.md defines it.
+func (w world) oneWay(random *rand.Rand, from, to int) float64 {
+	return w.rtt[from][to] / 2 * math.Exp(0.05*random.NormFloat64())
+}
+
+// meanAnswerTimes returns, at index i, the mean time until i replicas have answered a zone.
+func (w world) meanAnswerTimes(zone int) []float64 {
+	const samples = 2000
+	random, means, times := rand.New(rand.NewPCG(1, 1)), make([]float64, w.n+1), make([]float64, w.n)
+	for range samples {
+		for r := range times {
+			times[r] = w.oneWay(random, zone, r) + w.oneWay(random, r, zone)
+		}
+		for i, time := range slices.Sorted(slices.Values(times)) {
+			means[i+1] += time / samples
+		}
+	}
+	return means
+}
+
+// tapirQuorum has ⌈3f/2⌉+1 for 2f+1 replicas.
+var tapirQuorum = map[int]int{3: 3, 5: 4}
+
+func eachWorld(t *testing.T, seeds uint64, test func(t *testing.T, w world, seed uint64)) {
+	for _, n := range []int{3, 5} {
+		for seed := range seeds {
+			t.Run(fmt.Sprint(n, " replicas, seed ", seed), func(t *testing.T) { test(t, drawWorld(seed, n), seed) })
+		}
+	}
+}
+
+// With the round trips to the replicas d(1) ≤ … ≤ d(n), TAPIR reads r rows in r·d(1) and prepares in d(q). Janus agrees in
+// d(n) and executes in d(1). The slow path adds a round trip to a majority.
+func TestLatencyOfEachPath(t *testing.T) {
+	eachWorld(t, 4, func(t *testing.T, w world, seed uint64) {
+		const reads = 3
+		zone := int(seed+1) % (w.n + 2)
+		d := w.meanAnswerTimes(zone)
+		read := w.rtt[zone][w.nearest(zone)[0]]
+		for protocol, fast := range map[string]float64{"tapir": reads*read + d[tapirQuorum[w.n]], "janus": d[w.n] + d[1]} {
+			for path, want := range map[string]float64{"fast": fast, "slow": fast + d[w.n/2+1]} {
+				r := run(t, w.settings(protocol)+fmt.Sprintf("param=path=%s client-zones=z%d shards=1 clients=1 ops=%d rmw=1 requests=200 warmup=0s", path, zone, reads))
+				got := float64(r.Latency.MeanNS) / 1e6
+				if t.Logf("%s, %s path: %.1f ms for %.1f ms", protocol, path, got, want); math.Abs(got/want-1) > 0.03 {
+					t.Errorf("%s, %s path: latency %.1f ms, want %.1f ms", protocol, path, got, want)
+				}
+			}
+		}
+	})
+}
+
+// Each round has a request and an answer at every replica. TAPIR has four on either path, and Janus two or three.
+func TestMessagesOfACommit(t *testing.T) {
+	eachWorld(t, 1, func(t *testing.T, w world, _ uint64) {
+		for _, c := range []struct {
+			protocol, path string
+			rounds, reads  int
+		}{{"tapir", "fast", 4, 2}, {"tapir", "slow", 4, 2}, {"janus", "fast", 2, 0}, {"janus", "slow", 3, 0}} {
+			for shards := 1; shards <= 2; shards++ { // With two keys in all, each shard has one of them.
+				s := specOf(t, w.settings(c.protocol)+fmt.Sprintf("param=path=%s shards=%d placement=range keys=2 ops=2 rmw=1", c.path, shards))
+				counts, err := sim.Explain(t.Context(), s)
+				if want := 2*c.reads + 2*c.rounds*w.n*shards; err != nil || counts.Messages != want || counts.LogEntries != 0 {
+					t.Errorf("%v on %d shards: %d messages and %d log entries, want %d and none; error %v", c, shards, counts.Messages, counts.LogEntries, want, err)
+				}
+			}
+		}
+	})
+}
+
+// slowWindow returns, in milliseconds, the measure of the start times at which a rival makes a transaction
+// commit on the slow path. Under Janus, the replicas must see the two in different orders. Under TAPIR, the transaction must
+// come first at a majority of the replicas, but not at all of those that answer first.
+func (w world) slowWindow(protocol string, own, rival int) (window float64) {
+	asked, least := w.nearest(own), 1
+	if protocol == "tapir" {
+		asked, least = asked[:tapirQuorum[w.n]], w.n/2+1
+	}
+	const step = 0.01
+	random := rand.New(rand.NewPCG(1, 1))
+	for start := -200.0; start < 200; start += step {
+		first := 0
+		for _, r := range asked {
+			if w.oneWay(random, own, r) < start+w.oneWay(random, rival, r) {
+				first++
+			}
+		}
+		if least <= first && first < len(asked) {
+			window += step
+		}
+	}
+	return window
+}
+
+// If rivals are rare, and arrive as a Poisson process at the rate λ, the share exp(−λW) has none in its window W. Retries
+// would not arrive that way.
+func TestShareOfTheFastPath(t *testing.T) {
+	eachWorld(t, 1, func(t *testing.T, w world, _ uint64) {
+		const rate, keys = 200.0, 500
+		a, b, rivalsPerMS := w.n, w.n+1, rate/2/keys/1000
+		for _, protocol := range []string{"tapir", "janus"} {
+			r := run(t, w.settings(protocol)+fmt.Sprintf("client-zones=z%d+z%d shards=1 clients=400 rate=%v keys=%d ops=1 rmw=1 max-attempts=1 requests=30000 check=false", a, b, rate, keys))
+			fastIn := func(zone int) float64 {
+				return math.Exp(-rivalsPerMS * (w.slowWindow(protocol, zone, a) + w.slowWindow(protocol, zone, b)))
+			}
+			want := 1 - (fastIn(a)+fastIn(b))/2
+			slow, fast := float64(r.ProtocolExtra["slow-path-commits"]), float64(r.ProtocolExtra["fast-path-commits"])
+			// Janus slows both rivals, which doubles the variance.
+			got, tolerance := slow/(slow+fast), 0.1*want+3*math.Sqrt(2*want/(slow+fast))
+			if t.Logf("%s: %.2f%% on the slow path for %.2f%%", protocol, 100*got, 100*want); math.Abs(got-want) > tolerance {
+				t.Errorf("%s: %.4f of the commits on the slow path, want %.4f ± %.4f", protocol, got, want, tolerance)
+			}
+		}
+	})
+}
+
+// A minority of the replicas may be missing, but only the slow path is left then.
+func TestCommitsContinueWithoutAMinority(t *testing.T) {
+	for _, protocol := range []string{"tapir", "janus"} {
+		for _, fault := range []string{"crash:n1@0s", "kill:n2@0s", "partition:n3@0s+5s"} {
+			r := run(t, "protocol="+protocol+" clients=4 think=10ms rpc-timeout=200ms warmup=0s duration=1s fault="+fault)
+			if fast := r.ProtocolExtra["fast-path-commits"]; fast != 0 || r.Committed < 100 {
+				t.Errorf("%s under %s: %d commits, %d on the fast path: want at least 100, and none", protocol, fault, r.Committed, fast)
+			}
+		}
+	}
+}
+
+func TestRecoveryIsRefused(t *testing.T) {
+	for _, protocol := range []string{"tapir", "janus"} {
+		for _, fault := range []string{"fault=crash:n1@1s+1s", "fault=kill:leader0@1s+1s", "fault=client-death:c1@1s+1s", "crash=n1@1s+1s"} {
+			if _, err := expand("protocol=" + protocol + " " + fault); err == nil || !strings.Contains(err.Error(), "has no recovery protocol") {
+				t.Errorf("%s with %s: got %v, want a refusal", protocol, fault, err)
+			}
+		}
+	}
+}
