@@ -97,6 +97,16 @@ func (c *Caller) Ask(s commit.Session, shard txnproto.ShardID, m commit.Message,
 	}
 }
 
+// awaits reports whether m is a missing answer of k.
+func (k *call) awaits(m *commit.Message) bool {
+	return k.txn == m.Tx.ID && k.ts == m.Tx.TS && k.kind == m.Kind && slices.Contains(k.missing, m.From)
+}
+
+// Awaits reports whether m answers a request that has neither been continued nor cancelled.
+func (c *Caller) Awaits(m *commit.Message) bool {
+	return slices.ContainsFunc(c.calls, func(k *call) bool { return k.awaits(m) })
+}
+
 // Cancel stops waiting for the answers about an attempt.
 func (c *Caller) Cancel(txn txnproto.TxnID) {
 	c.calls = slices.DeleteFunc(c.calls, func(k *call) bool { return k.txn == txn })
@@ -106,7 +116,8 @@ func (c *Caller) Cancel(txn txnproto.TxnID) {
 func (c *Caller) Reply(_ commit.Attempt, m *commit.Message) {
 	c.silentSince[m.From] = event.Never
 	for _, k := range c.calls {
-		if at := slices.Index(k.missing, m.From); at >= 0 && k.txn == m.Tx.ID && k.ts == m.Tx.TS && k.kind == m.Kind {
+		if k.awaits(m) {
+			at := slices.Index(k.missing, m.From)
 			k.missing, k.answers = slices.Delete(k.missing, at, at+1), append(k.answers, m.Payload)
 			c.check(k)
 			return

@@ -26,6 +26,8 @@ type client struct {
 	quorum.Caller
 	a        commit.Attempt
 	replicas int
+	// unanimous is set if the first vote other than yes aborts an attempt.
+	unanimous bool
 
 	// These describe the current attempt.
 	footprints []*commit.Footprint // by participant
@@ -41,8 +43,17 @@ func fastQuorum(n int) int {
 	return n - f/2
 }
 
+// awaitedVotes returns the number of a shard's votes that the fast path needs.
+func (c *client) awaitedVotes() int {
+	if c.unanimous {
+		return c.replicas
+	}
+	return fastQuorum(c.replicas)
+}
+
 func (c *client) Start(a commit.Attempt) {
 	c.a, c.replicas = a, a.Setting().Geography.Regions
+	c.unanimous = a.Setting().Params.Choice("votes") == "unanimous"
 	c.footprints, c.prepares, c.fast = c.footprints[:0], 0, true
 	var newest txnproto.Version
 	for i := range a.Participants() {
@@ -77,14 +88,28 @@ func (c *client) prepareAbove(floor txnproto.Timestamp) {
 	c.prepares, c.undecided, c.above = c.prepares+1, len(c.footprints), 0
 	for i, p := range a.Participants() {
 		m := commit.Message{Kind: prepare, Puts: c.footprints[i].Puts, Payload: footprint{c.footprints[i]}}
-		c.Ask(a, p.Shard, m, fastQuorum(c.replicas), func(votes []commit.Payload) { c.onVotes(p.Shard, votes) })
+		c.Ask(a, p.Shard, m, c.awaitedVotes(), func(votes []commit.Payload) { c.onVotes(p.Shard, votes) })
+	}
+}
+
+func (c *client) Reply(a commit.Attempt, m *commit.Message) {
+	v, isVote := m.Payload.(vote)
+	vetoes := c.unanimous && isVote && v.verdict != yes && c.Awaits(m)
+	if vetoes {
+		c.Cancel(m.Tx.ID)
+	}
+	c.Caller.Reply(a, m)
+	if vetoes {
+		c.finish(txnproto.Aborted, v.reason())
 	}
 }
 
 func (c *client) onVotes(shard txnproto.ShardID, votes []commit.Payload) {
 	differs := func(v commit.Payload) bool { return v != votes[0] }
-	if len(votes) == fastQuorum(c.replicas) && !slices.ContainsFunc(votes, differs) && !quorum.SkipsFastPath(c.a) {
-		c.Ask(c.a, shard, commit.Message{Kind: finalize, Payload: votes[0]}, 0, nil)
+	if len(votes) == c.awaitedVotes() && !slices.ContainsFunc(votes, differs) && !quorum.SkipsFastPath(c.a) {
+		if !c.unanimous {
+			c.Ask(c.a, shard, commit.Message{Kind: finalize, Payload: votes[0]}, 0, nil)
+		}
 		c.onResult(votes[0].(vote))
 		return
 	}
@@ -118,10 +143,8 @@ func combine(votes []commit.Payload, majority int) vote {
 func (c *client) onResult(v vote) {
 	c.undecided, c.above = c.undecided-1, max(c.above, v.above)
 	switch {
-	case v.verdict == no:
-		c.finish(txnproto.Aborted, txnproto.Validation)
-	case v.verdict == abstain:
-		c.finish(txnproto.Aborted, abstained)
+	case v.verdict == no || v.verdict == abstain:
+		c.finish(txnproto.Aborted, v.reason())
 	case c.undecided > 0:
 	case c.above == 0:
 		quorum.CountCommit(c.a, c.fast)
@@ -143,6 +166,11 @@ func (c *client) finish(o txnproto.Outcome, reason txnproto.AbortReason) {
 		decision := commit.Message{Kind: decide, Outcome: o}
 		if o == txnproto.Committed {
 			decision.Puts = c.footprints[i].Puts
+		}
+		if c.unanimous { // Nothing is recorded first.
+			decision.Kind = apply
+			c.Ask(a, p.Shard, decision, 0, nil)
+			continue
 		}
 		c.Ask(a, p.Shard, decision, quorum.Majority(c.replicas), func([]commit.Payload) {
 			c.Ask(a, p.Shard, commit.Message{Kind: apply, Tx: tx, Outcome: o}, 0, nil)

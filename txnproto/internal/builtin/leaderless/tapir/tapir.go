@@ -68,6 +68,9 @@ func init() {
 		Params: []txnproto.Param{quorum.PathParam(), {
 			Name: "prepares", Kind: txnproto.ParamInt, Default: "5", Min: 1, Max: 1000,
 			Help: "number of timestamps at which an attempt is prepared before it aborts",
+		}, {
+			Name: "votes", Kind: txnproto.ParamChoice, Default: "quorum", Choices: []string{"quorum", "unanimous"},
+			Help: "quorum = as in the paper; unanimous = as in Janus's testbed, where any vote against aborts at once, and replicas apply a decision without recording it first",
 		}},
 		New:        newController,
 		Leaderless: true,

@@ -27,6 +27,11 @@ type vote struct {
 
 func (vote) Bytes() int { return 9 }
 
+// reason returns why a vote other than yes aborts an attempt.
+func (v vote) reason() txnproto.AbortReason {
+	return [...]txnproto.AbortReason{retry: txnproto.TSOrder, abstain: abstained, no: txnproto.Validation}[v.verdict]
+}
+
 // record is a transaction at one replica.
 type record struct {
 	*commit.Footprint
