@@ -8,7 +8,7 @@
 // intervals instead of the claims, and with -real it predicts the stored runs of real servers.
 // With -starvation it predicts those that have short and long transactions.
 // -import SET FILE... stores more of these, from the results of scripts/measure. With -geo it predicts
-// published measurements across regions.
+// published measurements across regions, and with -leaderless those of janus and tapir.
 // With -rankings it tests the manual's explanations of rankings, and -commands and -only then apply to those.
 //
 //	claims.go    the claims, each with its source, its runs and its judge
@@ -20,6 +20,7 @@
 //	coverage*.go the coverage of confidence intervals, and its table
 //	compare.go   measurements beside their predictions, from simulate calibrate
 //	geo*.go      published measurements across regions, their predictions, tables and figure
+//	leaderless.go  the same for janus and tapir
 //	page.go      the tables of the claims
 //	parts.go     the generated parts of the pages
 //	measuredruns.go, real*.go  runs of real servers, their predictions, tables and figure
@@ -47,6 +48,7 @@ func main() {
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")
 	starved := flag.Bool("starvation", false, "predict the stored measurements of starvation instead of measuring the claims")
 	geo := flag.Bool("geo", false, "predict the published measurements of calvin, slog and detock instead of measuring the claims")
+	leaderless := flag.Bool("leaderless", false, "predict the published measurements of janus and tapir instead of measuring the claims")
 	rankings := flag.Bool("rankings", false, "test the explanations of rankings instead of the claims")
 	commands := flag.Bool("commands", false, "print the command lines of each row of the page, and run nothing")
 	set := flag.String("import", "", "store the measured runs of the result files given, in this `set`")
@@ -67,6 +69,8 @@ func main() {
 		err = runStarvation()
 	case *geo:
 		err = runGeo()
+	case *leaderless:
+		err = runLeaderless()
 	case *intervals:
 		err = runCoverage()
 	case err == nil:

@@ -23,6 +23,7 @@ var (
 	saturationPart   = part{pageFile, "saturation"}
 	starvationPart   = part{pageFile, "starvation"}
 	geoPart          = part{pageFile, "geo-replication"}
+	leaderlessPart   = part{pageFile, "leaderless commit"}
 	claimCountPart   = part{pageFile, "number of expectations"}
 	rankingCountPart = part{pageFile, "number of explanations"}
 	coveragePart     = part{pageFile, "coverage"}

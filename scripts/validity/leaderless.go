@@ -1,0 +1,157 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	_ "embed"
+	"encoding/csv"
+	"fmt"
+	"math"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/sim"
+)
+
+const (
+	leaderlessCellsFile = "docs/evidence/leaderless.csv"
+
+	// The study tiga has 1/tigaScale of the load of tigaProxies proxies.
+	tigaScale, tigaProxies = 20, 8
+)
+
+//go:embed measured/tiga.csv
+var tigaTable string
+
+// The metrics of Tiga's summaries, in the order of tigaTable. They cover all requests that ended, even if given up.
+const (
+	tigaThroughput = iota // thousands per second
+	tigaP50               // milliseconds
+	tigaP90
+	tigaCommitRate // percent
+	tigaMetrics
+)
+
+// tigaCell is a row of tigaTable, with its prediction.
+type tigaCell struct {
+	sweep, protocol, theta string
+	rate                   float64 // of one proxy
+	measured, predicted    [tigaMetrics]float64
+}
+
+func runLeaderless() error {
+	reader := csv.NewReader(strings.NewReader(tigaTable))
+	reader.Comment = '#'
+	rows, err := reader.ReadAll()
+	if err != nil {
+		return err
+	}
+	const settings = 4 // columns
+	for _, name := range rows[0][settings:] {
+		rows[0] = append(rows[0], "predicted_"+name)
+	}
+	cells := make([]tigaCell, len(rows)-1)
+	for i, row := range rows[1:] {
+		c := &cells[i]
+		if _, err := fmt.Sscan(strings.Join(row, " "), &c.sweep, &c.protocol, &c.theta, &c.rate,
+			&c.measured[tigaThroughput], &c.measured[tigaP50], &c.measured[tigaP90], &c.measured[tigaCommitRate]); err != nil {
+			return fmt.Errorf("tiga.csv: %v: %w", row, err)
+		}
+		if err := c.predict(); err != nil {
+			return fmt.Errorf("tiga.csv: %v: %w", row, err)
+		}
+		for _, x := range c.predicted {
+			rows[i+1] = append(rows[i+1], strconv.FormatFloat(x, 'f', 1, 64))
+		}
+		fmt.Println(rows[i+1])
+	}
+	table, err := csvText(rows)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(os.WriteFile(leaderlessCellsFile, []byte(table), 0o666), leaderlessPart.write(leaderlessTable(cells)))
+}
+
+var tracedRequest = regexp.MustCompile(`(?m)^request .* attempts (\d+) .* begin (\d+) end (\d+)$`)
+
+// predict simulates the cell. It reads the trace, because a result has no latencies of requests that were given up.
+func (c *tigaCell) predict() error {
+	runs, err := runsOf(fmt.Sprintf("--spec tiga --protocol %s --theta %s --rate %g", c.protocol, c.theta, c.rate*tigaProxies/tigaScale))
+	if err != nil {
+		return err
+	}
+	var trace bytes.Buffer
+	r, err := sim.Run(context.Background(), runs[0], sim.Options{Trace: &trace})
+	if err != nil {
+		return err
+	}
+	if r.Verdict.Failed() {
+		return fmt.Errorf("%s: %s", r.Verdict, r.Why)
+	}
+	requests, ended := tracedRequest.FindAllStringSubmatch(trace.String(), -1), int(r.Committed+r.GivenUp)
+	if ended == 0 {
+		return nil
+	}
+	var latencies []float64
+	retried := 0 // Tiga counts every attempt of a retried request as an abort, even one that commits.
+	for _, fields := range requests[len(requests)-ended:] {
+		var attempts int
+		var begin, end time.Duration // A proxy starts the clock when it sends a request.
+		if _, err := fmt.Sscan(strings.Join(fields[1:], " "), &attempts, &begin, &end); err != nil {
+			return err
+		}
+		latencies = append(latencies, 1000*(end-begin).Seconds())
+		if attempts > 1 {
+			retried += attempts
+		}
+	}
+	slices.Sort(latencies)
+	c.predicted = [...]float64{
+		tigaThroughput: float64(ended) * tigaScale / 1000 / time.Duration(r.WindowNS).Seconds(),
+		tigaP50:        latencies[ended/2],
+		tigaP90:        latencies[ended*9/10],
+		tigaCommitRate: 100 * float64(ended) / float64(ended+retried),
+	}
+	return nil
+}
+
+func leaderlessTable(cells []tigaCell) string {
+	table := "| Cells | Count | Throughput: median error | Largest | p50: median error | p90: median error | Commit rate: largest error, pp |\n" +
+		"|---|--:|--:|--:|--:|--:|--:|"
+	for _, group := range []struct{ label, sweep, protocol string }{
+		{"**Held out: skew**", "skew", ""},
+		{"`janus`", "skew", "janus"},
+		{"`tapir`", "skew", "tapir"},
+		{"**Development: load**", "rate", ""},
+	} {
+		var errs [tigaMetrics][]float64
+		for _, c := range cells {
+			if c.sweep != group.sweep || group.protocol != "" && c.protocol != group.protocol {
+				continue
+			}
+			for m, measured := range c.measured {
+				e := math.Abs(c.predicted[m] - measured)
+				if m != tigaCommitRate {
+					e *= 100 / measured
+				}
+				errs[m] = append(errs[m], e)
+			}
+		}
+		n := len(errs[0])
+		if n == 0 {
+			continue
+		}
+		median := func(m int) float64 {
+			slices.Sort(errs[m])
+			return (errs[m][(n-1)/2] + errs[m][n/2]) / 2
+		}
+		table += fmt.Sprintf("\n| %s | %d | %.0f%% | %.0f%% | %.0f%% | %.0f%% | %.0f |", group.label, n,
+			median(tigaThroughput), slices.Max(errs[tigaThroughput]), median(tigaP50), median(tigaP90), slices.Max(errs[tigaCommitRate]))
+	}
+	return table
+}
