@@ -367,6 +367,9 @@ var studies = []checked{
 	{"gaia", "", "--clients 8000 --protocol calvin,slog --warmup 600ms --check=false", []claim{
 		{"by about 1.4 times", 1.3, 1.5, leadOver("slog", "calvin")},
 	}},
+	{"tiga", "", "--protocol janus --theta 0.5", []claim{
+		{"janus commits nearly all of the load", 0.97, 1.03, func(o outcome) float64 { return o.peak("janus", "") / 3200 }},
+	}},
 	{"distributed-distance", "", "--protocol 2pl-nowait,calvin --network 0s,10ms", []claim{
 		{"90% of its throughput", 0.08, 0.11, changeOf("2pl-nowait", "network 0s", "network 10ms")},
 		{"calvin about two thirds", 0.3, 0.36, changeOf("calvin", "network 0s", "network 10ms")},

@@ -7,8 +7,8 @@ setup: >
   gives up after 21 attempts. One factor for all CPU times is fitted to Janus's peak throughput at
   theta 0.5. docs/evidence/validation.md has the errors.
 answer: >
-  At theta 0.5, janus commits nearly all of the load, which is about twice as much as tapir, whose
-  retries saturate the CPUs.
+  At theta 0.5, janus commits nearly all of the load, while the retries of tapir saturate the CPUs.
+  At 0.9 both are overloaded, but janus, which waits instead of aborting, stays far ahead.
 figures: [throughput, latency]
 
 protocol: [janus, tapir]
@@ -31,7 +31,6 @@ cpu-commit: exp:60us
 cpu-check: 9us
 cpu-step: 300ns
 cpu-message: 15us
-cpu-apply: 9us
 
 # With a twentieth of the load and of the rows, row n is about as busy as the real row 20n.
 distribution: zipfian
