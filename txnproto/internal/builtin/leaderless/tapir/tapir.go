@@ -83,6 +83,7 @@ func init() {
 		System: &commit.System{
 			Commit: &commit.Protocol{Name: "tapir", Messages: messages, New: newReplica, NewDriver: func() commit.Driver { return &client{} }},
 			Settings: func(txnproto.Params) map[string]string {
+				// value: the protocol needs these, whatever the defaults are
 				return map[string]string{"timestamps": "clock", "logic": "client", "write-path": "buffered", "read-path": "lease"}
 			},
 		},
