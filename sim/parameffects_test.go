@@ -88,6 +88,7 @@ var paramCases = map[string]string{
 	"spread-logs":                "false network=three-zones",
 	"lookup":                     "0s shards=6 machines=6 " + homes,
 	"detock.ordering":            "arrival " + homes,
+	"prepares":                   "1 clock-skew=50ms keys=12",
 	"overshoot":                  "50ms " + homes,
 	"probe-interval":             "1ms " + homes,
 	"multi-home-epoch":           "50ms " + homes,

@@ -12,7 +12,7 @@ import (
 // Every CSV metric and top-level JSON number is in the metric table, and the reverse.
 func TestMetricTable(t *testing.T) {
 	r := &Result{
-		Spec:      []byte(`{"per-client":5}`),
+		Spec: []byte(`{"per-client":5}`), ProtocolExtra: map[string]uint64{"fast-path-commits": 20},
 		Committed: 20, Misses: &Misses{}, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
 		Zones: &Zones{Locality: []Class{{Name: "local"}}}, FollowerReads: &FollowerReads{AtFollowers: 1}, RegionLoss: &RegionLoss{}, Peak: &Peak{Clients: 4},
 		Availability: &Availability{Verdict: Recovered, Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},

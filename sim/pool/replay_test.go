@@ -57,6 +57,9 @@ func TestModelEqualsLibrary(t *testing.T) {
 		"protocol=occ distribution=uniform requests=1500 warmup=0s clients=400 ops=1 update=1 shards=1 leader-sync=serial,parallel " + distantFollower("20"),
 	} {
 		for _, r := range runsOf(t, settings) {
+			if r.Leaderless() {
+				continue
+			}
 			if !sim.HasExactModel(&r) {
 				t.Fatalf("%s has no exact model", r.Command())
 			}

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/kernel/fault"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/execmode"
 )
 
 // Leaderless reports whether the run's protocol replaces Raft; see txnproto.Protocol.Leaderless.
@@ -33,7 +34,7 @@ func (c *compatibility) checkLeaderless() error {
 	const instead = "a crash without a duration, or a partition"
 	restarts := func(f fault.Fault) bool { return f.Kind.StopsNodes() && f.Duration > 0 }
 	switch {
-	case c.protocol.Sequenced && r.Logic != "node":
+	case execmode.Of(c.protocol).CanRunAtShards() && r.Logic != "node":
 		return c.incompatible("logic", "protocol", "executes stored procedures at all replicas", "node")
 	case r.DataDir != "":
 		return c.incompatible("data-dir", "protocol", "writes no log", "none")

@@ -53,6 +53,7 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 	caveat.OtherMix:        {flaw: longRequests(1000, 0, 0)},
 	caveat.FewerWrites:     {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
 	caveat.Weaker:          {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
+	caveat.Unlogged:        {flaw: func(r *reports.Result) { r.Execution = &result.Execution{Unlogged: true} }},
 	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &result.RegionLoss{Transactions: 5} }},
 	caveat.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
 	caveat.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},

@@ -42,6 +42,8 @@ var (
 	// The other outputs always have several seeds, or name no leader.
 	ofOneSeed  = []caveat.Kind{caveat.OneSeed}
 	ofRankings = []caveat.Kind{caveat.OneSeed, caveat.UnequalSettings, caveat.FewerLatches, caveat.KeyHints, caveat.FreeDecisions}
+	// A search of this version has no such run.
+	ofOldResults = []caveat.Kind{caveat.OwnHotSets}
 	// The sides of a regression test, and the protocols in Watch, have the same deadline.
 	ofDeadlines = []caveat.Kind{caveat.LongerDeadline}
 )
@@ -58,7 +60,7 @@ func caveatOutputs() []caveatOutput {
 		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
 		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), nil, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit, caveat.Unstable, caveat.TooShort, caveat.Unsteady, caveat.ShortWindow})},
 		{"run --format table", printed("run --details"), nil, nil},
-		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed)},
+		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed, ofOldResults)},
 		{"run --html", written("run --html", ""), nil, nil},
 		{"run --figures", written("run --figures", "captions*.txt"), nil, nil},
 		{"measure", measuredAndPredicted, nil, slices.Concat(ofPeaks, ofTotalsAndClasses)},

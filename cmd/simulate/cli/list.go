@@ -29,7 +29,7 @@ type listing struct {
 
 // listings are in the order of the overview.
 var listings = []listing{
-	{"protocols", "--protocol 2pl", protocolItems, writeFamilies},
+	{"protocols", "--protocol 2pl (see simulate list protocols, or list protocol 2pl)", protocolItems, writeFamilies},
 	{"commits", "--commit", commitItems, nil},
 	{"policies", "--retry, --admission-order or --param queue=age", policyItems, writeFamilies},
 	{"workloads", "--workload ycsb", workloadItems, writeBriefly},
@@ -194,7 +194,6 @@ func writeListOverview(w io.Writer) {
 		describe(w, "%s: ", l.name, l.usage)
 		l.overview(w, l.items())
 	}
-	fmt.Fprintln(w, "descriptions: simulate list protocols    parameters: simulate list protocol 2pl")
 }
 
 // overviewTerm is the format of the first column of the overview.

@@ -211,7 +211,7 @@ func (a *cpuAccount) pending() (cpu, disk time.Duration) {
 	for i := range a.reconnaissance {
 		cpu += a.reconnaissance[i].cpu
 	}
-	for _, d := range a.messages { // The order does not matter to a sum.
+	for _, d := range a.messages { // order: a sum
 		cpu += d
 	}
 	for _, b := range a.h.branches.slots {

@@ -7,6 +7,7 @@ import (
 	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/execmode"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -53,7 +54,7 @@ func (l *leaderless) onUnblocked(b *branch, v txnproto.Answer) {
 
 // tick expires no branch of a stored procedure, which does not depend on its client.
 func (l *leaderless) tick() {
-	if !l.h.c.cfg.Protocol.Sequenced {
+	if !execmode.Of(l.h.c.cfg.Protocol).CanRunAtShards() {
 		l.interactive.tick()
 	}
 }

@@ -29,8 +29,11 @@ func JoinAnd(all []string) string {
 	return strings.Join(all[:len(all)-1], ", ") + " and " + all[len(all)-1]
 }
 
-// Capitalized returns a non-empty text with its first letter, which must be ASCII, in upper case.
-func Capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+// Capitalized returns a text with its first letter, which must be ASCII, in upper case.
+func Capitalized(text string) string {
+	first := min(1, len(text))
+	return strings.ToUpper(text[:first]) + text[first:]
+}
 
 // OfAll returns a phrase such as "3 of 8 columns", or "" if all are shown.
 func OfAll(shown, all int, what string) string {

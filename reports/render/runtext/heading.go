@@ -108,7 +108,7 @@ func (w *Writer) sharedSettings(operations string) []string {
 	}
 	add("multiprogramming level ", unlessDefault("mpl"))
 	add(w.SharedLogic())
-	add(copies(get))
+	add(w.copies(get))
 	add("network ", w.SharedNetwork())
 	if t := get("timestamps"); t != settingtable.Default("timestamps") {
 		add("timestamps ", t)
@@ -218,8 +218,8 @@ func (w *Writer) setByRow(r *result.Result, f settings.Assignment) bool {
 
 // copies describes the shards, replicas and nodes, as in "3 shards × 3 replicas (raft) on 3 nodes". It
 // omits whatever varies between the runs.
-func copies(get func(string) string) string {
-	text, kind := prose.Counted(get("shards"), "shard"), get("replication")
+func (w *Writer) copies(get func(string) string) string {
+	text, kind := prose.Counted(get("shards"), "shard"), w.Replication(get("replication"))
 	if n := prose.Counted(get("replicas"), "replica"); n != "" {
 		text = strings.TrimPrefix(text+" × "+n, " × ")
 	}
@@ -235,6 +235,14 @@ func copies(get func(string) string) string {
 		text = strings.TrimPrefix(text+" on "+n, " on ")
 	}
 	return text
+}
+
+// Replication returns the shared value of the setting replication, or "leaderless" if no run uses its log.
+func (w *Writer) Replication(value string) string {
+	if value != "none" && !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return !r.Unlogged() }) {
+		return "leaderless"
+	}
+	return value
 }
 
 // SharedLogic returns "stored procedures", as an item of the heading, if all runs use them by default. Otherwise

@@ -44,7 +44,7 @@ func (w *Writer) Setup() string {
 	case !w.Varies("rate"):
 		parts = append(parts, prose.Counted(get("clients"), "client"))
 	}
-	parts = append(parts, w.SharedLogic(), copies(get))
+	parts = append(parts, w.SharedLogic(), w.copies(get))
 	if network := w.SharedNetwork(); network == "lan" {
 		parts = append(parts, "LAN")
 	} else if network != "" && !strings.Contains(network, ",") { // A matrix of latencies is too long.

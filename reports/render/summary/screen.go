@@ -73,7 +73,7 @@ func (s *screen) settingsLine(elsewhere ...string) string {
 	if strings.ContainsAny(network, "0123456789") { // a latency, not the name of a network
 		network = "network " + network
 	}
-	replication := get("replication")
+	replication := s.runs.Replication(get("replication"))
 	if replication == "none" {
 		replication = "unreplicated"
 	}

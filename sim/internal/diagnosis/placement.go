@@ -24,6 +24,8 @@ func (r *run) placementNotes() (notes []note.Note) {
 	}
 	if l.Leaders == nil {
 		switch names, only := zonesWithMoreLeaders(l, s.Shards); {
+		case names != nil && r.result.Unlogged(): // The others are placed around them.
+			add("first replicas", "leaders", names)
 		case only:
 			add("leaders", "leaders", names)
 		case names != nil:

@@ -31,7 +31,7 @@ func CountCommit(s commit.Session, fast bool) {
 // PathParam declares the parameter that [SkipsFastPath] reads.
 func PathParam() txnproto.Param {
 	return txnproto.Param{
-		Name: "path", Kind: txnproto.ParamChoice, Default: "fast", Choices: []string{"fast", "slow"}, Assumption: true,
+		Name: "path", Kind: txnproto.ParamChoice, Default: "fast", Choices: []string{"fast", "slow"},
 		Help: "fast = one round trip if the replicas agree; slow = always add the round trip that a disagreement needs",
 	}
 }

@@ -86,7 +86,7 @@ func init() {
 		System: &commit.System{
 			Commit: &commit.Protocol{Name: "janus", Messages: messages, New: newReplica, NewDriver: func() commit.Driver { return &coordinator{} }},
 			Settings: func(txnproto.Params) map[string]string {
-				return map[string]string{"read-path": "lease"}
+				return map[string]string{"read-path": "lease"} // value: no other path applies
 			},
 		},
 	})
