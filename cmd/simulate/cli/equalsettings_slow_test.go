@@ -30,10 +30,12 @@ func TestAdviceMakesSettingsEqual(t *testing.T) {
 	named := func(names ...string) []caveat.Side {
 		return slices.DeleteFunc(slices.Clone(all), func(s caveat.Side) bool { return !slices.Contains(names, s.Name) })
 	}
+	// No value of logic suits both janus and tapir.
+	onRaft := slices.DeleteFunc(slices.Clone(all), func(s caveat.Side) bool { return s.Runs[0].Unlogged() })
 	for _, leader := range all {
-		for _, rows := range [][]caveat.Side{named(leader.Name, "2pl", "occ"), named(leader.Name, "bamboo", "aria", "calvin"), all} {
+		for _, rows := range [][]caveat.Side{named(leader.Name, "2pl", "occ"), named(leader.Name, "bamboo", "aria", "calvin"), onRaft} {
 			found := caveat.OfLead(leader, rows, rows)
-			if found == nil || len(rows) == len(all) && leader.Name != "aria" && leader.Name != "calvin" {
+			if found == nil || len(rows) == len(onRaft) && leader.Name != "aria" && leader.Name != "calvin" {
 				continue
 			}
 			qualified++

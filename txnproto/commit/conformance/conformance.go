@@ -58,6 +58,8 @@ func RunSystem(t testing.TB, protocol string, o Options) {
 		t.Fatalf("conformance: protocol %s has no System: test it with package txnproto/conformance", protocol)
 	} else if ok && p.New == nil {
 		t.Fatalf("conformance: protocol %s runs only under full replication, where nodes cannot crash: test it with package sim/fuzz", protocol)
+	} else if ok && p.Leaderless {
+		t.Fatalf("conformance: protocol %s is leaderless, so its nodes cannot restart: test it with package sim/fuzz", protocol)
 	}
 	protocolSuite(protocol, "", o).test(t)
 }

@@ -20,7 +20,7 @@ func TestBuiltInSystemsAndExecutors(t *testing.T) {
 	for _, p := range txnproto.AllProtocols() {
 		switch {
 		case strings.HasPrefix(p.Name, "broken-"):
-		case p.New == nil: // it runs only under full replication
+		case p.New == nil, p.Leaderless: // its nodes cannot restart
 		case p.System != nil:
 			t.Run(p.Name, func(t *testing.T) { RunSystem(t, p.Name, Options{}) })
 		case p.Sequenced:
