@@ -14,13 +14,16 @@ import (
 // Leaderless says which shards have no leader; "" when each has one.
 func (c *Cluster) Leaderless() string {
 	var shards []string
-	for s := range c.serving {
-		if c.lacksLeader(txnproto.ShardID(s)) {
+	for s := range c.groups {
+		if c.lacksMajority(txnproto.ShardID(s)) || c.lacksLeader(txnproto.ShardID(s)) {
 			shards = append(shards, txnproto.ShardID(s).String())
 		}
 	}
 	if len(shards) == 0 {
 		return ""
+	}
+	if c.cfg.Protocol.Leaderless {
+		return strings.Join(shards, ", ") + " without a majority of running replicas"
 	}
 	return strings.Join(shards, ", ") + " without a leader"
 }

@@ -72,13 +72,13 @@ func (c *Cluster) lacksLeader(s txnproto.ShardID) bool {
 	if c.serving[s] != nil || !c.cfg.Protocol.Leaderless || !c.nodes[c.replicas[s][0]].hw.Down {
 		return c.serving[s] == nil
 	}
-	group, running := c.groups[c.cfg.firstCopy(s)], 0
-	for _, n := range group {
-		if !c.nodes[n].hw.Down {
-			running++
-		}
-	}
-	return running <= len(group)/2
+	return c.lacksMajority(c.cfg.firstCopy(s))
+}
+
+// lacksMajority reports whether a shard of a leaderless protocol has lost half of its replicas.
+func (c *Cluster) lacksMajority(shard txnproto.ShardID) bool {
+	running := slices.DeleteFunc(slices.Clone(c.groups[shard]), func(n txnproto.NodeID) bool { return c.nodes[n].hw.Down })
+	return c.cfg.Protocol.Leaderless && len(running) <= len(c.groups[shard])/2
 }
 
 // runningCopy returns the first copy of s that has a leader. Without one, or without a leaderless protocol, it returns s.

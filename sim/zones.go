@@ -46,7 +46,7 @@ func weightedZones(l *zones.Layout, clients int) []uint8 {
 func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 	cfg := cluster.Config()
 	net := cfg.Net.Config()
-	for shard, replicas := range cfg.ReplicaNodes {
+	for shard, replicas := range nodes.ReplicaGroups(cluster) {
 		p := result.Placement{Name: txnproto.ShardID(shard).String()}
 		for _, n := range replicas {
 			p.Zones, p.Nodes = append(p.Zones, net.Zones[net.Sites[n]]), append(p.Nodes, n.String())

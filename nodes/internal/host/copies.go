@@ -115,6 +115,16 @@ func (o *Copies) onInstall(txn txnproto.TxnID, replica txnproto.ShardID, puts []
 	}
 }
 
+// writesPages reports whether a replica that is about to install the writes of txn pays for their background page writes.
+// Only the first of each shard does, because the model of Raft charges them only at the leader. o may be nil.
+func (o *Copies) writesPages(txn txnproto.TxnID, replica txnproto.ShardID) bool {
+	if o == nil {
+		return true
+	}
+	_, p := o.find(txn, replica)
+	return !p.installed
+}
+
 func (o *Copies) report(txn txnproto.TxnID, p *copiedPart) {
 	if installs := o.c.cfg.Installs; installs != nil && p.unreported != nil {
 		o.installs++

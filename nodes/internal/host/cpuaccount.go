@@ -149,7 +149,7 @@ func (a *cpuAccount) chargeMessage(b *branch, m *wire.Message) {
 // chargeInstall charges for writes that reach the shard without a branch, as those from a service do.
 func (a *cpuAccount) chargeInstall(tx *txnproto.Info, puts []txnproto.Put) {
 	h := a.h
-	if h.node.Data != nil {
+	if h.node.Data != nil && h.c.Copies.writesPages(tx.ID, h.shard) {
 		h.node.WriteBehind(puts, uint64(tx.ID), &h.node.Work.UsefulPages)
 	}
 	for i := 0; h.c.cfg.ChargeInstalls && i < len(puts); i++ {

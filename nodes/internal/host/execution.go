@@ -276,7 +276,7 @@ func (x *execution) runService() (d time.Duration) {
 // Write implements commit.Execution.
 func (x *execution) Write(puts []txnproto.Put, n commit.Note) {
 	h := x.r.h
-	if h.node.Data != nil && !h.c.cfg.PagesAtCommit {
+	if h.node.Data != nil && !h.c.cfg.PagesAtCommit && h.c.Copies.writesPages(x.in.Tx.ID, h.shard) {
 		h.node.WriteBehind(puts, x.b.seed, &x.b.pages)
 	}
 	x.r.results.install(x.in, puts, n)

@@ -11,14 +11,17 @@ import (
 )
 
 // placementText lists the zones of the leaders, the followers and the services.
-func placementText(z *result.Zones) string {
+func placementText(r *result.Result) string {
 	var leaders, followers, services []string
-	for _, p := range z.Placement {
+	for _, p := range r.Zones.Placement {
 		if p.Nodes == nil {
 			services = append(services, p.Zones...)
 		} else if len(p.Zones) > 0 {
 			leaders, followers = append(leaders, p.Zones[0]), append(followers, p.Zones[1:]...)
 		}
+	}
+	if r.Unlogged() {
+		return "replicas in " + countedZones(append(leaders, followers...))
 	}
 	return "leaders in " + countedZones(leaders) + placedIn("followers", followers) + placedIn("services", services)
 }
@@ -50,7 +53,7 @@ func (w *Writer) Placements() (lines []string) {
 		if r.Zones == nil || r.Zones.Placement == nil {
 			continue
 		}
-		text := placementText(r.Zones)
+		text := placementText(r)
 		if runs[text] == nil {
 			texts = append(texts, text)
 		}

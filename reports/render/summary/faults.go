@@ -134,7 +134,7 @@ func (s *screen) baselineAdvice() string {
 func electionTimeout(results []*result.Result) string {
 	var ns int64
 	for _, r := range results {
-		if r.HadFailures() {
+		if r.HadFailures() && !r.Unlogged() {
 			if ns != 0 && ns != r.Availability.ElectionTimeoutNS {
 				return ""
 			}

@@ -30,7 +30,7 @@ func (r *run) noteFaults() {
 			r.note(note.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: r.Settings.Warmup, Changes: before})
 		}
 	}
-	if node, setback := fault.LargestSetback(f.Log, f.Lease); setback >= f.ClockMargin {
+	if node, setback := fault.LargestSetback(f.Log, f.Lease); setback >= f.ClockMargin && !r.result.Unlogged() {
 		risk := "stale reads are possible"
 		if r.Settings.LeaderReads == nodes.ReadIndex {
 			risk = "reads are safe, but a deposed coordinator can report a wrong outcome"

@@ -59,6 +59,9 @@ func (d *drivenCommit) sendToReplica(out *commit.Message) {
 		if d.cause != nil {
 			m.Parts, m.Flight = d.cause.Parts, d.cause.Flight
 		}
+		if s.detector != nil { // Its ticks keep the run going, even if no replica ever answers.
+			s.detector.wake()
+		}
 		if w := s.c.cfg.Watcher; w != nil && d.MayFail() {
 			w.Sent(m, s.now(), event.Never)
 		}

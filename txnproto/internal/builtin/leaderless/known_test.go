@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -93,8 +95,8 @@ func (w world) meanAnswerTimes(zone int) []float64 {
 		for r := range times {
 			times[r] = w.oneWay(random, zone, r) + w.oneWay(random, r, zone)
 		}
-		for i, time := range slices.Sorted(slices.Values(times)) {
-			means[i+1] += time / samples
+		for i, d := range slices.Sorted(slices.Values(times)) {
+			means[i+1] += d / samples
 		}
 	}
 	return means
@@ -214,5 +216,35 @@ func TestRecoveryIsRefused(t *testing.T) {
 				t.Errorf("%s with %s: got %v, want a refusal", protocol, fault, err)
 			}
 		}
+	}
+}
+
+func TestOutageWithoutAMajorityLastsToTheEnd(t *testing.T) {
+	for _, protocol := range []string{"tapir", "janus"} {
+		r, err := sim.Run(t.Context(), specOf(t, "protocol="+protocol+" clients=2 think=20ms duration=20s fault=crash:n1+n2@1s"), sim.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := time.Duration(r.Availability.UnavailableNS).Round(time.Second); got != 19*time.Second {
+			t.Errorf("%s: unavailable for %v, want 19s", protocol, got)
+		}
+	}
+}
+
+// The model of Raft charges no page writes at followers, so more replicas must not add any here either.
+func TestPagesAreWrittenOnce(t *testing.T) {
+	for _, protocol := range []string{"tapir", "janus"} {
+		r := run(t, "protocol="+protocol+" clients=1 ops=2 update=1 page-io=1ms per-client=50")
+		at := slices.IndexFunc(r.Costs, func(b result.CostBound) bool { return strings.Contains(b.String(), "page writes") })
+		if got, want := time.Duration(r.Costs[at].Charged), 50*2*time.Millisecond; got != want {
+			t.Errorf("%s: %v of page writes, want %v", protocol, got, want)
+		}
+	}
+}
+
+func TestPlacementListsShards(t *testing.T) {
+	got := run(t, "protocol=tapir network=five-regions shards=2 requests=20 warmup=0s").Zones.Placement
+	if len(got) != 2 || len(got[0].Zones) != 3 || len(got[1].Zones) != 3 {
+		t.Errorf("placement %v, want two shards of three replicas", got)
 	}
 }

@@ -70,7 +70,7 @@ var messages = []commit.MessageType{
 func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "janus", Family: "leaderless", Promise: "strict-serializable",
-		Help:       "Janus: all replicas execute stored procedures in the order of their dependencies, without aborts; one round trip if they agree, and no log",
+		Help:       "Janus: all replicas execute stored procedures in the order of their dependencies; one round trip if they agree, and no log",
 		Source:     "Mu, Nelson, Lloyd, Li 2016",
 		Params:     []txnproto.Param{quorum.PathParam()},
 		New:        newScheduler,
