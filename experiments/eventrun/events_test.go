@@ -101,7 +101,7 @@ func drawCluster(t *testing.T, r *rand.Rand) (flags string, nodes int) {
 	for range 100 {
 		nodes = 1 + r.IntN(5)
 		flags = fmt.Sprintf("--protocol %s --commit %s --workload %s --distribution uniform --keys 12 --clients 4 --network 5ms "+
-			"--duration 2s --nodes %d --shards %d %s --seed %d%s",
+			"--duration 2s --warmup 0s --nodes %d --shards %d %s --seed %d%s",
 			oneOf(r, "2pl", "to", "occ", oneOf(r, txnproto.Protocols()...).Name, oneOf(r, txnproto.Protocols()...).Name),
 			oneOf(r, "two-phase", "parallel", "coordinator-log"), oneOf(r, "bank", "bank", "ycsb --ops 3"), nodes, 2+r.IntN(3),
 			oneOf(r, "--replication none", fmt.Sprint("--replicas ", nodes), fmt.Sprint("--replicas ", min(nodes, 3)), fmt.Sprint("--replicas ", 1+r.IntN(nodes))),
