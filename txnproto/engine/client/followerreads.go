@@ -85,8 +85,9 @@ func (r *router) nearestReplica(shard txnproto.ShardID) (txnproto.NodeID, bool) 
 	if node, ok := s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, avoided); ok {
 		return node, true
 	}
-	if s.c.cfg.Protocol.Leaderless { // All are avoided, and none is a leader.
-		return s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, nil)
+	if s.c.cfg.Protocol.Leaderless { // All are avoided, and none is a leader. Try each again in turn.
+		s.detector.replicas.avoided = nil
+		return r.nearestReplica(shard)
 	}
 	return r.leader(shard)
 }

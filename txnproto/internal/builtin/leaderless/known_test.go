@@ -248,3 +248,8 @@ func TestPlacementListsShards(t *testing.T) {
 		t.Errorf("placement %v, want two shards of three replicas", got)
 	}
 }
+
+// Lost messages make a client avoid the replicas that run. It must return to them, although a dead one refuses it at once.
+func TestClientReturnsToAvoidedReplicas(t *testing.T) {
+	run(t, "protocol=tapir clients=8 think=50ms fault=loss=0.3:all@100ms+4s,kill:n2@200ms rpc-timeout=500ms duration=6s warmup=0s")
+}
