@@ -52,7 +52,10 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 func compile(ctx context.Context, folder string) (modules [2][]byte, err error) {
 	// The tag hashicorpmetrics selects a dependency of raft that compiles for js.
 	// With -trimpath, the build cache is independent of the temporary directory.
-	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", ".", "./cmd/webworker/...")
+	// Inlining is left to the code that simulates. Elsewhere it only lengthens the download.
+	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics",
+		"-gcflags=interleave/reports/render/...=-l", "-gcflags=interleave/experiments/...=-l", "-gcflags=interleave/cmd/...=-l",
+		"-o", ".", "./cmd/webworker/...")
 	if said, err := c.CombinedOutput(); err != nil {
 		return modules, fmt.Errorf("compiling the simulator to WebAssembly: %w\n%s", err, said)
 	}
