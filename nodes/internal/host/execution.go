@@ -277,7 +277,11 @@ func (x *execution) runService() (d time.Duration) {
 func (x *execution) Write(puts []txnproto.Put, n commit.Note) {
 	h := x.r.h
 	if h.node.Data != nil && !h.c.cfg.PagesAtCommit && h.c.Copies.writesPages(x.in.Tx.ID, h.shard) {
-		h.node.WriteBehind(puts, x.b.seed, &x.b.pages)
+		seed := x.b.seed
+		if h.c.Copies != nil { // That seed also draws the page reads, and the first replica is the one with the shortest.
+			seed = x.in.Seed
+		}
+		h.node.WriteBehind(puts, seed, &x.b.pages)
 	}
 	x.r.results.install(x.in, puts, n)
 }

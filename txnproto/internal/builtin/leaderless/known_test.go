@@ -239,6 +239,7 @@ func TestPagesAreWrittenOnce(t *testing.T) {
 		if got, want := time.Duration(r.Costs[at].Charged), 50*2*time.Millisecond; got != want {
 			t.Errorf("%s: %v of page writes, want %v", protocol, got, want)
 		}
+		run(t, "protocol="+protocol+" clients=1 ops=1 rmw=1 page-io=exp:1ms per-client=500") // The cost check bounds their sum.
 	}
 }
 
