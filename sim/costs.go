@@ -103,7 +103,8 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 		h.ValueBytes, h.Followers = min(h.ValueBytes, txnproto.ClaimBytes), 0
 	}
 	if r.protocol.Leaderless { // The client has the place of a leader, and each replica executes the writes.
-		h.Replicas, h.Followers, h.QuorumLink = h.Replicas+1, 0, r.clientQuorumLink()
+		h.Replicas++
+		h.Followers, h.QuorumLink = 0, clientQuorumLink(r.cluster)
 	}
 	for class := range txnproto.ClassID(len(r.workload.Classes())) {
 		h.CPUOp = append(h.CPUOp, operationTime(r.workload, class, s.CPUOp))
@@ -162,39 +163,51 @@ func operationTime(w txnproto.Workload, class txnproto.ClassID, byDefault rng.Di
 // quorumLink returns the two one-way latencies between a leader and the follower whose acknowledgement completes a
 // majority. It uses the shard for which that round trip is shortest. If anyLeader is set, it considers every replica
 // as a possible leader, because any replica may have led after a leader change.
-func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
-	net, shortest := cfg.Net.Config(), time.Duration(-1)
+func quorumLink(cfg *nodes.Config, anyLeader bool) [2]rng.Dist {
+	shortest := shortestLink{net: cfg.Net.Config()}
 	for shard := 0; shard < cfg.Shards && cfg.Replicas > 1; shard++ {
-		var zones []netsim.Zone
+		var replicas []txnproto.NodeID
 		for j := range cfg.Replicas {
-			zones = append(zones, net.Sites[cfg.ReplicaNode(shard, j)])
+			replicas = append(replicas, cfg.ReplicaNode(shard, j))
 		}
-		for j := 0; j == 0 || anyLeader && j < len(zones); j++ {
-			leader, followers := zones[j], slices.Delete(slices.Clone(zones), j, j+1)
-			slices.SortStableFunc(followers, func(a, b netsim.Zone) int { return cmp.Compare(net.RoundTrip(leader, a), net.RoundTrip(leader, b)) })
-			last := followers[cfg.Replicas/2-1]
-			if trip := net.RoundTrip(leader, last); shortest < 0 || trip < shortest {
-				link, shortest = [2]rng.Dist{net.Latency[leader][last], net.Latency[last][leader]}, trip
-			}
+		for j := 0; j == 0 || anyLeader && j < len(replicas); j++ {
+			followers := slices.Delete(slices.Clone(replicas), j, j+1)
+			shortest.consider(shortest.net.Sites[replicas[j]], followers, cfg.Replicas/2)
 		}
 	}
-	return link
+	return shortest.link
 }
 
 // clientQuorumLink is quorumLink for a leaderless protocol, whose clients wait for a majority by themselves.
-func (r *run) clientQuorumLink() (link [2]rng.Dist) {
-	net, shortest := r.net.Config(), time.Duration(-1)
-	for from := range netsim.Zone(len(net.Zones)) {
-		for _, group := range nodes.ReplicaGroups(r.cluster) {
-			last := net.Sites[slices.SortedStableFunc(slices.Values(group), func(a, b txnproto.NodeID) int {
-				return cmp.Compare(net.RoundTrip(from, net.Sites[a]), net.RoundTrip(from, net.Sites[b]))
-			})[len(group)/2]]
-			if trip := net.RoundTrip(from, last); shortest < 0 || trip < shortest {
-				link, shortest = [2]rng.Dist{net.Latency[from][last], net.Latency[last][from]}, trip
-			}
+func clientQuorumLink(cluster *nodes.Cluster) [2]rng.Dist {
+	shortest := shortestLink{net: cluster.Config().Net.Config()}
+	for from := range netsim.Zone(len(shortest.net.Zones)) {
+		for _, replicas := range nodes.ReplicaGroups(cluster) {
+			shortest.consider(from, replicas, len(replicas)/2+1)
 		}
 	}
-	return link
+	return shortest.link
+}
+
+// shortestLink keeps the link with the shortest round trip among those that complete a quorum.
+type shortestLink struct {
+	net       *netsim.Config
+	found     bool
+	roundTrip time.Duration
+	link      [2]rng.Dist
+}
+
+// consider adds the link from a zone to the last of the given number of nearest replicas.
+func (s *shortestLink) consider(from netsim.Zone, replicas []txnproto.NodeID, quorum int) {
+	roundTrip := func(n txnproto.NodeID) time.Duration { return s.net.RoundTrip(from, s.net.Sites[n]) }
+	byDistance := slices.SortedStableFunc(slices.Values(replicas), func(a, b txnproto.NodeID) int { return cmp.Compare(roundTrip(a), roundTrip(b)) })
+	last := byDistance[quorum-1]
+	if s.found && roundTrip(last) >= s.roundTrip {
+		return
+	}
+	to := s.net.Sites[last]
+	s.found, s.roundTrip = true, roundTrip(last)
+	s.link = [2]rng.Dist{s.net.Latency[from][to], s.net.Latency[to][from]}
 }
 
 // costCheck returns the outcome of the cost check, which compares the work charged to the devices with lower bounds.
