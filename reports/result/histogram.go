@@ -30,16 +30,24 @@ func definePercentile(p float64) Definition {
 // Histograms returns the latencies of the committed requests of k, and the ages of its unfinished ones. Those of all requests
 // are not stored, but merged from those of the classes.
 func (r *Result) Histograms(k *Class) (committed, unfinished percentile.Histogram) {
+	return r.merged(k, func(k *Class) string { return k.LatencyHistogram }), r.unfinishedAges(k)
+}
+
+func (r *Result) unfinishedAges(k *Class) percentile.Histogram {
+	return r.merged(k, func(k *Class) string { return k.UnfinishedHistogram })
+}
+
+// merged decodes one histogram of k.
+func (r *Result) merged(k *Class, stored func(*Class) string) percentile.Histogram {
 	classes := []Class{*k}
 	if k.Name == metric.All {
 		classes = r.Classes
 	}
-	for i := range classes { // ReadJSON has checked the histograms.
-		latencies, _ := percentile.Decode(classes[i].LatencyHistogram)
-		ages, _ := percentile.Decode(classes[i].UnfinishedHistogram)
-		committed, unfinished = append(committed, latencies...), append(unfinished, ages...)
+	parts := make([]percentile.Histogram, len(classes))
+	for i := range classes {
+		parts[i], _ = percentile.Decode(stored(&classes[i])) // ReadJSON has checked the histograms.
 	}
-	return percentile.Merge(committed), percentile.Merge(unfinished)
+	return percentile.Merge(parts...)
 }
 
 // checkHistograms rejects a histogram that is malformed, or that contradicts the other fields of its class.

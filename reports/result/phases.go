@@ -2,7 +2,6 @@ package result
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"interleave/reports/analysis/metric"
@@ -55,7 +54,7 @@ func (r *Result) MostClients() int {
 // backlogSymptom returns the symptom of a run that ends with the backlog of a phase, or 0.
 func (r *Result) backlogSymptom() outcome.Outcome {
 	switch {
-	case !r.ChangesOverTime() || !slices.ContainsFunc(r.Phases, Phase.leavesBacklog):
+	case !r.ChangesOverTime() || r.findPhase((*Phase).leavesBacklog) == nil:
 		return 0
 	case r.Phases[len(r.Phases)-1].leavesBacklog():
 		return outcome.OverCapacity
@@ -64,7 +63,18 @@ func (r *Result) backlogSymptom() outcome.Outcome {
 	}
 }
 
-func (p Phase) leavesBacklog() bool { return p.Backlog != nil && !p.Backlog.Drained }
+// findPhase returns the first phase that matches, or nil. Unlike slices.IndexFunc, it does not copy each phase, which would take
+// most of the time of a report on hundreds of them.
+func (r *Result) findPhase(matches func(*Phase) bool) *Phase {
+	for i := range r.Phases {
+		if matches(&r.Phases[i]) {
+			return &r.Phases[i]
+		}
+	}
+	return nil
+}
+
+func (p *Phase) leavesBacklog() bool { return p.Backlog != nil && !p.Backlog.Drained }
 
 // endsUnfinished reports whether a class is a phase whose backlog is still there at the end of the run.
 func (r *Result) endsUnfinished(k *Class) bool {
@@ -112,9 +122,8 @@ func (r *Result) phaseOf(class string) *Phase {
 	if !isPhase {
 		return nil
 	}
-	i := slices.IndexFunc(r.Phases, func(p Phase) bool { return p.Name == name })
-	if i < 0 || r.Phases[i].WindowNS == 0 {
-		return nil
+	if p := r.findPhase(func(p *Phase) bool { return p.Name == name }); p != nil && p.WindowNS > 0 {
+		return p
 	}
-	return &r.Phases[i]
+	return nil
 }

@@ -1,8 +1,6 @@
 package result
 
 import (
-	"slices"
-
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/stats"
 )
@@ -44,7 +42,7 @@ func (r *Result) ShutOutShare(class string) float64 {
 // shutsClientsOut reports whether some clients are shut out, and the run is long enough to show that this is not by chance.
 func (r *Result) shutsClientsOut(backlogGrows bool) bool {
 	isConclusive := backlogGrows || r.Requests()-r.Unfinished >= metric.ConclusiveRounds*uint64(r.MostClients())
-	return isConclusive && r.neverServed(r.whole()) > 0 || slices.ContainsFunc(r.Phases, func(p Phase) bool { return len(p.ShutOut) > 0 })
+	return isConclusive && r.neverServed(r.whole()) > 0 || r.findPhase(func(p *Phase) bool { return len(p.ShutOut) > 0 }) != nil
 }
 
 // shutOutIn returns the number of clients that a phase has shut out with a request of a class. Any other group of requests may
@@ -63,8 +61,7 @@ func (r *Result) neverServed(k *Class) (clients uint64) {
 	if k.Starvation == nil || k.Starvation.Unfinished == 0 || r.WindowNS == 0 || r.OldestNS < r.WindowNS || r.Settings().Rate > 0 {
 		return 0
 	}
-	_, unfinished := r.Histograms(k)
-	for _, b := range unfinished {
+	for _, b := range r.unfinishedAges(k) {
 		if b.Max() >= r.WindowNS {
 			clients += b.Count
 		}
