@@ -135,3 +135,14 @@ func TestGradescope(t *testing.T) {
 		}
 	}
 }
+
+// BenchmarkLeaderboard ranks submissions that all tie, which takes the most comparisons.
+func BenchmarkLeaderboard(b *testing.B) {
+	for _, n := range []int{60, 600} {
+		b.Run(fmt.Sprint(n), func(b *testing.B) {
+			for b.Loop() {
+				sheetOf(slices.Repeat([]float64{1000}, n)).Text(80)
+			}
+		})
+	}
+}

@@ -3,6 +3,7 @@ package grading
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"interleave/course/assignment"
 	"interleave/experiments/prototest"
@@ -121,7 +122,9 @@ func assignPlaces(leaders []*Grade) {
 		if !hasPlace(g.Entry.variant) {
 			return
 		}
-		if slices.ContainsFunc(leaders[first:i], func(ahead *Grade) bool { return ahead.Entry.variant.Beats(g.Entry.variant) }) {
+		// Only those at the front of a place can be ahead by more than a negligible amount.
+		distant := sort.Search(i-first, func(j int) bool { return !leaders[first+j].Entry.variant.Differs(g.Entry.variant) })
+		if slices.ContainsFunc(leaders[first:first+distant], func(ahead *Grade) bool { return ahead.Entry.variant.Beats(g.Entry.variant) }) {
 			first = i
 		}
 		g.Entry.Place = first + 1

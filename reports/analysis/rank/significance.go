@@ -36,19 +36,19 @@ func (v *Variant) Differs(o *Variant) bool {
 func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) && v.Stands(*o) }
 
 func (v *Variant) beats(o *Variant, alpha float64) bool {
-	if !v.Value.Known() || !v.Ranked() || !o.competes() {
+	why := o.Exclusion()
+	if !v.Value.Known() || !why.competes() {
 		return false
 	}
-	ahead := !o.Ranked() || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
-	return ahead && !v.didOtherWork(o)
+	ahead := why != NotExcluded || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
+	return ahead && v.Ranked() && !v.didOtherWork(o)
 }
 
 // competes reports whether v can win or lose a comparison. A variant that cannot sustain its load loses to every
 // ranked one. Any other variant that is not ranked is neither better nor worse.
-func (v *Variant) competes() bool {
-	e := v.Exclusion()
-	return e == NotExcluded || e == Collapsed || e == NoPeak
-}
+func (v *Variant) competes() bool { return v.Exclusion().competes() }
+
+func (e Exclusion) competes() bool { return e == NotExcluded || e == Collapsed || e == NoPeak }
 
 // leads reports whether v's lead over o is statistically significant. REQUIRES: v's value has a confidence interval.
 func (v *Variant) leads(o *Variant, alpha float64) bool {
