@@ -28,19 +28,21 @@ func NewCentralized(locks *lockmgr.Manager, victim VictimPolicy) *Centralized {
 func (c *Centralized) OnWait(*lockmgr.Txn) {}
 
 // Search reports t's blockers to the detector, replacing an earlier report.
-func (c *Centralized) Search(t *lockmgr.Txn) {
+func (c *Centralized) Search(t *lockmgr.Txn) { c.report(t, 0) }
+
+func (c *Centralized) report(t *lockmgr.Txn, flags WaitFlags) {
 	*txnproto.BySlot(&c.reported, t.Tx) = true
 	r := t.Wait.Request
 	c.link.SendWait(Wait{
 		Waiter: CandidateOf(t), Slot: t.Tx.Slot, Epoch: t.Wait.Epoch,
-		Blockers: c.locks.WaitsFor.BlockerIDs(r), Key: r.Entry.Key, Flags: flagsOf(r),
+		Blockers: c.locks.WaitsFor.BlockerIDs(r), Key: r.Entry.Key, Flags: flags | flagsOf(r),
 	})
 }
 
 // Refresh reports t's blockers again, if its wait has been reported.
 func (c *Centralized) Refresh(t *lockmgr.Txn) {
 	if c.IsReported(t) {
-		c.Search(t)
+		c.report(t, refreshed)
 	}
 }
 

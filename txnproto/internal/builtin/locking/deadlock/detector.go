@@ -78,9 +78,10 @@ func newDetector(work *txnproto.Work, victim VictimPolicy) *detector {
 	return &detector{work: work, victim: victim, nodes: make([]node, 1), txns: make([]txnproto.TxnID, 1)}
 }
 
-// addWait replaces the edges of m.Txn on shard from with those of a msgWait, and returns its node.
-func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) nodeID {
-	id := d.ensureNode(m.Txn)
+// addWait replaces the edges of m.Txn on shard from with those of a msgWait, and returns its node. If addsPath is false,
+// they cannot have closed a cycle.
+func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) (id nodeID, addsPath bool) {
+	id = d.ensureNode(m.Txn)
 	key, flags := txnproto.Key(m.Args[argKey]), WaitFlags(m.Args[argFlags])
 	latest := &d.latest[hashKey(key)].reader
 	if flags&blockedByAll != 0 {
@@ -91,6 +92,7 @@ func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) nodeI
 	n := &d.nodes[id]
 	n.Candidate = unpackCandidate(m.Txn, m.Args[argFirstTS], m.Args[argCost])
 	w := n.ensureWait(from)
+	addsPath = flags&refreshed == 0 || w.blockers == nil || w.aborting || d.addsPath(w.blockers, blockers)
 	w.slot, w.epoch, w.aborting = m.Args[argSlot], m.Args[argEpoch], false
 	d.reports++
 	w.key, w.flags, w.report = key, flags, d.reports
@@ -98,7 +100,22 @@ func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) nodeI
 		d.removeEdges(w.blockers)
 	}
 	w.blockers = blockers
-	return id
+	return id, addsPath
+}
+
+// addsPath reports whether a blocker that only the second list has is waiting too. A transaction that overtakes a queue becomes
+// a blocker of all its waiters, and a search from each would take time that is cubic in the length of the queue.
+func (d *detector) addsPath(before, after *edgeList) bool {
+	d.search++
+	for b := range before.all() {
+		d.nodes[b].visited = d.search
+	}
+	for b := range after.all() {
+		if n := &d.nodes[b]; n.visited != d.search && len(n.waits) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // addEdges returns a list of edges to blockers. If they overlap enough with last, which may be any list

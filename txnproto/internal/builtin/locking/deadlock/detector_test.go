@@ -45,6 +45,9 @@ func TestDetectorMissesNoCycle(t *testing.T) {
 			if w.mode == lockmgr.X {
 				m.Args[argFlags] |= uint64(blockedByAll)
 			}
+			if seed%4 < 2 {
+				m.Args[argFlags] |= uint64(refreshed)
+			}
 			if seed%2 == 0 {
 				m.Args[argKey] = uint64(alike[k])
 			}
@@ -85,9 +88,9 @@ func TestDetectorMissesNoCycle(t *testing.T) {
 				}
 				continue
 			}
-			at := d.addWait(txnproto.ShardID(s), &tell[s][0])
+			at, addsPath := d.addWait(txnproto.ShardID(s), &tell[s][0])
 			tell[s] = tell[s][1:]
-			for d.findCycle(at) {
+			for addsPath && d.findCycle(at) {
 				v := d.cycle[r.IntN(len(d.cycle))]
 				d.nodes[v.node].waits[v.wait].aborting = true
 			}
@@ -95,6 +98,24 @@ func TestDetectorMissesNoCycle(t *testing.T) {
 		if err := d.verifyAcyclic(func(*wait, txnproto.TxnID) bool { return true }); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
+	}
+}
+
+func TestOvertakingAQueueNeedsNoSearch(t *testing.T) {
+	const waiter, holder, overtaker, other = 1, 2, 3, 4
+	d := newDetector(new(txnproto.Work), Youngest)
+	report := func(txn txnproto.TxnID, blockers ...txnproto.TxnID) bool {
+		_, addsPath := d.addWait(1, &txnproto.PeerMessage{Kind: msgWait, Txn: txn, Txns: blockers, Args: [6]uint64{argFlags: uint64(refreshed)}})
+		return addsPath
+	}
+	if !report(holder, other) || !report(waiter, holder) {
+		t.Error("a first report needs a search")
+	}
+	if report(waiter, holder, overtaker) {
+		t.Error("a new blocker that is running needs no search")
+	}
+	if report(other, waiter); !report(waiter, holder, overtaker, other) {
+		t.Error("a new blocker that is waiting needs a search")
 	}
 }
 

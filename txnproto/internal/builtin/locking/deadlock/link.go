@@ -30,13 +30,14 @@ type Wait struct {
 }
 
 // WaitFlags describe which other locks on its key can block a waiting request. The detector uses them
-// only to skip redundant edges, so it is always correct to set none; see detector.alreadyExpanded.
+// only to skip redundant work, so it is always correct to set none; see detector.alreadyExpanded.
 type WaitFlags uint8
 
 const (
 	rowOnly      WaitFlags = 1 << iota // the request is for the row only, not for its gap
 	holdersOnly                        // the request waits only for holders, not for earlier waiters, as an upgrade does
 	blockedByAll                       // the request is for X and is no upgrade, so every earlier row request blocks it
+	refreshed                          // the wait may have been reported before; see detector.addsPath
 )
 
 // NewLink returns the link of h's shard. It calls abort with the detector's message about each victim
@@ -91,7 +92,9 @@ func (l *Link) Receive(from txnproto.ShardID, m *txnproto.PeerMessage) {
 	case m.Kind == msgWaitEnd:
 		l.detector.endWait(from, m.Txn, m.Args[argEpoch])
 	case m.Kind == msgWait:
-		l.breakCycles(m.Txn, l.detector.addWait(from, m))
+		if waiter, addsPath := l.detector.addWait(from, m); addsPath {
+			l.breakCycles(m.Txn, waiter)
+		}
 	default:
 		panic("locking: unknown message")
 	}
