@@ -1,6 +1,9 @@
 package steady
 
-import "time"
+import (
+	"math"
+	"time"
+)
 
 // Each phase has a usual limit in requests, which a large Plan.Requests raises, and one on Totals.Work. A run that would
 // be too short at these limits may take raisedLimitFactor times as much, if that is likely to be enough.
@@ -58,8 +61,13 @@ func (p *Plan) windowExhausted(step *Step, n, work uint64, elapsed time.Duration
 	return !p.ExtendsRequests || n >= factor*p.mostRequests() || work-step.workBefore >= factor*maxWindowWork || elapsed >= p.MaxVirtualTime/2
 }
 
-// cannotCatchUp reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
+// cannotCatchUp reports whether arrivals exceed completions by so much that the run cannot reach a steady state. A small
+// shortfall counts once chance explains it neither in the arrivals nor in the completions: the queue is far beyond the
+// standard deviation of a Poisson count, and the shortfall is twice the half-width of the throughput's confidence interval.
+// A stall does not count, because it widens that interval.
 func (p *Plan) cannotCatchUp(s *Snapshot) bool {
-	queued := s.Open - p.Sessions
-	return queued > 1000 && uint64(queued) > s.Ended/10
+	const longQueue, largeShortfall, deviations = 1000, 0.1, 4
+	queued, ended := float64(s.Open-p.Sessions), float64(s.Ended)
+	return queued > longQueue && queued > largeShortfall*ended ||
+		queued > deviations*math.Sqrt(ended) && s.Window.Precise(queued/ended/2)
 }

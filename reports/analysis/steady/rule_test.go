@@ -60,6 +60,13 @@ func lengths(p Plan, change func(*Snapshot)) (warmup, window uint64) {
 func TestStoppingRule(t *testing.T) {
 	open, pooled := func(p *Plan) { p.OpenLoop = true }, func(p *Plan) { p.Pooled = true }
 	many := func(p *Plan) { p.Clients = 100 }
+	// A shortfall of 4% is four standard deviations after 10,000 requests.
+	behind := func(shortfall, half float64) func(*Snapshot) {
+		return func(s *Snapshot) {
+			s.Open, s.Window.Throughput.Half = int(shortfall*float64(s.Ended)), half
+			s.Window.LatencyAge = s.Window.Length / 23
+		}
+	}
 	for name, c := range map[string]struct {
 		plan           func(*Plan)
 		run            func(*Snapshot)
@@ -92,6 +99,9 @@ func TestStoppingRule(t *testing.T) {
 		"with imprecise latency":  {open, func(s *Snapshot) { s.Window.Latency.Half = 5.1 }, 100, 40_000},
 		"with drifting latency":   {open, func(s *Snapshot) { s.Window.LatencyAge = s.Window.Length / 23 }, 100, 200_000},
 		"that falls behind":       {open, func(s *Snapshot) { s.Open, s.MeanAge = int(s.Ended), s.Elapsed/4 }, 1010, 2000},
+		"slightly behind":         {open, behind(0.04, 19), 100, 10_000},
+		"behind within the noise": {open, behind(0.04, 20), 100, 200_000},
+		"imprecise over seeds":    {func(p *Plan) { open(p); pooled(p); p.Requests = 18_000 }, func(s *Snapshot) { s.Window.Latency.Half = 5.1 }, 100, 30_000},
 		"a drifting workload":     {func(p *Plan) { p.Drifts = true }, func(s *Snapshot) { s.MeanAge = 6 * time.Second }, 5000, 20_000},
 		"a target precision":      {func(p *Plan) { p.ExtendsRequests, p.Precision = false, 0.1 }, nil, 100, 1000},
 	} {
