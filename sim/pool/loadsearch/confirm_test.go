@@ -51,11 +51,11 @@ func TestConfirmation(t *testing.T) {
 		model func(spec.Run) *result.Result
 		want  string // the load that holds, the one that is too high, the runs at each load, and the failed ones
 	}{
-		{"no noise", proportional, "1000 1007 map[1000:5] 0"},
+		{"no noise", proportional, "1000 1031 map[1000:5] 0"},
 		// The limit is 1000 / 1.2 = 833. Two runs reject each load above it.
 		{"lucky seed", onSeeds(1.2, 1.2, 1.2, 1.2, 1.2), "820 860 map[700:5 780:5 820:5 860:2 940:2 980:2 1000:2] 0"},
 		// The half-width is 2.776 × 0.0707 / √5 = 8.8%, so loads above 919 are undecided.
-		{"noise", onSeeds(0.9, 1, 1, 1, 1.1), "900 1007 map[860:5 900:5 940:5 980:5 1000:5] 0"},
+		{"noise", onSeeds(0.9, 1, 1, 1, 1.1), "900 1031 map[860:5 900:5 940:5 980:5 1000:5] 0"},
 		{"one seed fails", failsFrom(990), "980 1000 map[980:5 1000:5] 1"},
 		{"no load holds", failsFrom(1), "0 1 map[1:5 2:5 5:5 11:5 23:5 47:5 95:5 190:5 380:5 700:5 860:5 940:5 980:5 1000:5] 14"},
 	} {
@@ -97,7 +97,7 @@ func TestInterruptedConfirmation(t *testing.T) {
 	}
 	first := l.confirmation.curve[0]
 	first.results = first.results[:firstSeeds]
-	if limit := l.Outcome(); limit.Carried != 1000 || limit.Passed != 1007 || limit.Confirmed != nil || !limit.Provisional {
+	if limit := l.Outcome(); limit.Carried != 1000 || limit.Passed != 1031 || limit.Confirmed != nil || !limit.Provisional {
 		t.Errorf("got %+v, want the unconfirmed boundary", limit)
 	}
 }

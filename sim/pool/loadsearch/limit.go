@@ -6,15 +6,16 @@ import (
 
 	"interleave/internal/base/exit"
 	"interleave/reports"
+	"interleave/reports/analysis/steady"
 	"interleave/reports/render/summary"
 	"interleave/sim/pool/seeds"
 	"interleave/sim/spec"
 	"interleave/workloads/phases"
 )
 
-// limitResolution is the precision of a Limit: it stops when the limit is known to within load/limitResolution, or to
-// within 1.
-const limitResolution = 100
+// A Limit stops when the limit is known to within load/limitResolution, or to within 1. It tries no rate that is within
+// capacity/capacityResolution of the capacity.
+const limitResolution, capacityResolution = 32, 50
 
 // Limit finds the highest load at which a condition does not hold. It doubles the load until the condition holds, or
 // halves it until it does not, and then bisects the interval. If the condition is not monotonic in the load, it finds
@@ -113,12 +114,35 @@ func (l *Limit) probes() []probe {
 	case high == 0 && low < MaxLoad:
 		load = min(2*low, MaxLoad)
 	case high-low > max(1, low/limitResolution):
-		load = (low + high) / 2
+		load = l.between(low, high, limit.Beyond)
 	}
 	if load == 0 {
 		return nil
 	}
 	return []probe{{load, len(l.runs)}}
+}
+
+// between returns the load that divides an interval, or 0 if none is worth its runs. beyond has the results at high.
+//
+// An overloaded open loop completes requests at its capacity. A run at nearly that rate takes longest to show whether its queue
+// is stable, and cannot be confirmed, so the search tries the rates on both sides instead.
+func (l *Limit) between(low, high int, beyond []*reports.Result) int {
+	middle := (low + high) / 2
+	if l.setting != "rate" || !steady.Of(beyond...).BacklogGrows() {
+		return middle
+	}
+	capacity := int(meanOf(beyond, steady.CompletionRate))
+	margin := capacity / capacityResolution
+	switch below, above := capacity-margin, capacity+margin; {
+	case middle <= below || middle >= above:
+		return middle
+	case below-low > margin/2:
+		return below
+	case high-above > margin/2:
+		return above
+	default:
+		return 0
+	}
 }
 
 func (l *Limit) runOnSeed(load, seed int) (spec.Run, error) {

@@ -31,8 +31,8 @@ func TestLoadsThatALimitTries(t *testing.T) {
 		{10, "clients 3", "clients 10 11 [3 6 12 9 10 11]"},
 		{1, "clients 8", "clients 1 2 [8 4 2 1]"},
 		{0, "clients 2 seed 1,2", "clients 0 1 [2 2 1 1]"},
-		{400, "clients 5 rate 256", "rate 400 404 [256 512 384 448 416 400 408 404]"},
-		{396, "clients 5 rate 256", "rate 396 398 [256 512 384 448 416 400 392 396 398]"},
+		{400, "clients 5 rate 256", "rate 400 408 [256 512 384 448 416 400 408]"},
+		{396, "clients 5 rate 256", "rate 392 400 [256 512 384 448 416 400 392]"},
 		{1, "clients 5 rate 0.5", "rate 1 2 [1 2]"},
 		{900_000, "clients 60000", "clients 100000 0 [60000 100000]"},
 		{900_000, "clients 5 rate 200000", "rate 100000 0 [100000]"},
@@ -50,6 +50,21 @@ func TestLoadsThatALimitTries(t *testing.T) {
 		want(t, c.want, limit.Load, limit.Carried, limit.Passed, tried)
 		want(t, fmt.Sprint(len(tried), nil), len(all[0].Results()), err)
 	}
+}
+
+func TestLimitAvoidsRatesNearTheCapacity(t *testing.T) {
+	const capacity = 2300
+	all, _ := limitsOf(t, 900_000, "clients", "5", "rate", "2000")
+	var tried []float64
+	err := Run([]*Search{&all[0].Search}, executing(func(r spec.Run) *result.Result {
+		tried = append(tried, r.Rate)
+		res := measured(min(r.Rate, capacity), 1)
+		res.Committed, res.WindowNS = uint64(res.Throughput), 1e9
+		res.Evidence().Backlog.Grows = r.Rate > capacity
+		return res
+	}))
+	limit := all[0].boundary()
+	want(t, "2250 2346 [2000 4000 3000 2500 2250 2375 2346] <nil>", limit.Carried, limit.Passed, tried, err)
 }
 
 func TestLimitNeedsOneStartingLoad(t *testing.T) {
