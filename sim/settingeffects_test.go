@@ -11,6 +11,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/fault"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
@@ -41,6 +42,16 @@ func falls(name string, metric func(*reports.Result) float64) effect {
 	return effect{name + " to fall", func(before, after *reports.Result) bool { return metric(after) < 0.98*metric(before) }}
 }
 
+// withLeaders is e for a protocol with leaders, and leaderless for any other.
+func withLeaders(e, leaderless effect) effect {
+	return effect{e.name + ", or without leaders " + leaderless.name, func(before, after *reports.Result) bool {
+		if after.Unlogged() {
+			return leaderless.holds(before, after)
+		}
+		return e.holds(before, after)
+	}}
+}
+
 func meanLatency(r *reports.Result) float64  { return float64(r.Latency.MeanNS) }
 func completions(r *reports.Result) float64  { return float64(r.Committed) }
 func messageCount(r *reports.Result) float64 { return float64(r.Resources.MessageCount) }
@@ -52,6 +63,14 @@ var (
 	slower  = rises("latency", meanLatency)
 	faster  = falls("latency", meanLatency)
 	changes = effect{"the events to change", func(before, after *reports.Result) bool { return before.Digest != after.Digest }}
+
+	faultStarts = effect{"the fault to start", func(_, after *reports.Result) bool { return len(after.Availability.Faults) == 1 }}
+	// The client of a leaderless protocol sends to all replicas at once.
+	replicates = withLeaders(slower, rises("messages", messageCount))
+	// Only leaders send heartbeats.
+	sendsHeartbeats = withLeaders(rises("messages", messageCount), effect{"no further messages", func(before, after *reports.Result) bool {
+		return messageCount(before) == messageCount(after)
+	}})
 
 	// Most protocols never traverse their garbage, which then costs only memory.
 	changesCollection = effect{changes.name, func(before, after *reports.Result) bool {
@@ -109,7 +128,7 @@ func probes() []probe {
 		{"local-latency", "0s", "20ms", "logic=node network=0s", slower},
 		{"log-batch", "64", "1", busy + "shards=1 update=1 think=exp:50ms fsync=50ms", changesBatches},
 		{"gc-interval", "1ms", "1s", conflicts, changesCollection},
-		{"failure-detection", "false", "true", "replication=raft", rises("messages", messageCount)},
+		{"failure-detection", "false", "true", "replication=raft", sendsHeartbeats},
 		{"latch", "0s", "5ms", conflicts, changes},
 		{"timer-slack", "0s", "20ms", conflicts + "retry=fixed", changesRetries},
 		{"backoff-factor", "2", "1.4", conflicts, effect{"the events to change, if a request retries twice", func(before, after *reports.Result) bool {
@@ -165,7 +184,7 @@ func probes() []probe {
 		{"clock-skew", "1ms", "20ms", conflicts + "timestamps=clock", changes},
 		{"clock-drift", "0", "100000", conflicts + "timestamps=clock clock-skew=2ms", changes},
 		{"clock-catch-up", "false", "true", conflicts + "requests=150 timestamps=clock clock-skew=20ms", changes},
-		{"replication", "none", "quorum", "network=5ms update=1", slower},
+		{"replication", "none", "quorum", "network=5ms update=1", replicates},
 		{"replication", "quorum", "raft", "", effect{"the replicas to be compared", func(before, after *reports.Result) bool {
 			if after.Setting("full-replication") != "off" { // followers have only inputs, and no rows to compare
 				return before.Digest == after.Digest
@@ -179,7 +198,7 @@ func probes() []probe {
 
 		{"shards", "1", "3", "update=1", rises("the number of messages", messageCount)},
 		{"shards", "3", "1", "update=1", falls("the number of messages", messageCount)},
-		{"replicas", "1", "3", "network=5ms update=1", slower},
+		{"replicas", "1", "3", "network=5ms update=1", replicates},
 		{"machines", "1", "4", busy + "shards=4 replicas=1 cpus=1 cpu-op=2ms", faster},
 		{"placement", "hash", "range", "scan=1 ops=1 keys=10000 workload-param=scan-length-max=5", falls("the number of messages", messageCount)},
 		{"machines", "3", "15", "", changes},
@@ -215,7 +234,10 @@ func probes() []probe {
 			p.effect = changes
 		// These faults leave a majority connected and the leases valid, so they need not affect the clients.
 		case "bridge", "clock-jump":
-			p.effect = effect{"the fault to start", func(_, after *reports.Result) bool { return len(after.Availability.Faults) == 1 }}
+			p.effect = faultStarts
+		// Leaderless replicas write no log, and need no messages from each other unless they miss one from a client.
+		case "slow-disk", "one-way":
+			p.effect = withLeaders(slower, faultStarts)
 		}
 		all = append(all, p)
 	}
@@ -351,7 +373,7 @@ func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cac
 		if err != nil {
 			return "refused"
 		}
-		if !slices.ContainsFunc(notes, func(n string) bool {
+		if p.to != settingtable.Default(p.setting) && !slices.ContainsFunc(notes, func(n string) bool {
 			return strings.HasPrefix(strings.Replace(n, ", a former default,", "", 1), p.setting+" "+p.to+" has no effect")
 		}) {
 			t.Errorf("%s: accepts %s and does not use it; notes %q", protocol, p.to, notes)

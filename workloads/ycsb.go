@@ -541,7 +541,7 @@ func (p *ycsbProgram) Declare(ops []txnproto.Op) []txnproto.Op {
 
 // Pieces implements txnproto.Separable.
 func (p *ycsbProgram) Pieces(ops []txnproto.Op) ([]txnproto.Op, bool) {
-	if w := p.gen.w; p.undoes || p.rollsBack || w.pausesEachOp(&w.mix.classes[p.class]) || !w.writeThink.IsZero() {
+	if w := p.gen.w; p.undoes || p.rollsBack || w.pausesEachOp(&w.mix.classes[p.class]) || p.reads > 0 && !w.writeThink.IsZero() {
 		return nil, false
 	}
 	return p.Ahead(ops), true

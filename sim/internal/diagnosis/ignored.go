@@ -61,7 +61,7 @@ var ignoreRules = []struct {
 		}
 		return message.Sprintf("(%v gives every node its CPUs)", message.Setting("shared-cpus"))
 	}},
-	{"fsync cpu-log log-syncs log-batch disk-sync lease initial-leaders", func(r *run) message.Message {
+	{"fsync cpu-log log-syncs log-batch disk-sync disk-bandwidth lease initial-leaders", func(r *run) message.Message {
 		return when(r.result.Unlogged(), "on commits (it writes no log, and has no leaders)")
 	}},
 	{"log-syncs", func(r *run) message.Message { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
@@ -73,6 +73,9 @@ var ignoreRules = []struct {
 	}},
 	{"serve", func(r *run) message.Message {
 		return onlyIf(r.Protocol.InOrder, r.whyLogicNode("executes a transaction only once it has all its locks"))
+	}},
+	{"serve", func(r *run) message.Message {
+		return when(r.result.Unlogged() && r.Settings.Logic == "node", "(replicas execute whole transactions, in an agreed order)")
 	}},
 	{"serve", func(r *run) message.Message {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "beyond the order of CPU work (no operation waited or aborted)")
