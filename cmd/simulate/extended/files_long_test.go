@@ -49,30 +49,36 @@ func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
 	for name := range examples {
 		files = append(files, examplePath(name))
 	}
+	// The other properties that can fail draw nothing.
+	properties := []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", "fuzz"}
 	for _, file := range files {
-		p.passesOnEverySeed(file, "")
+		p.passesOnEverySeed(filepath.Base(file), file, "", properties...)
 	}
 	for name, flags := range correctProtocols {
-		withCorrect(t, name).passesOnEverySeed("./mine.py", flags)
+		withCorrect(t, name).passesOnEverySeed(name, "./mine.py", flags, properties...)
 	}
 }
 
+// TestExplorerHasNoFalseAlarms has the properties that need no simulation.
 func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
 	for _, protocol := range txnproto.Protocols() {
 		if !strings.HasPrefix(protocol.Name, "broken-") {
-			program{t, t.TempDir(), ""}.passesOnEverySeed(protocol.Name, "")
+			program{t, t.TempDir(), ""}.passesOnEverySeed(protocol.Name, protocol.Name, "", "fuzz")
 		}
 	}
 }
 
-func (p program) passesOnEverySeed(protocol, flags string) {
-	p.t.Helper()
-	for seed := range 20 {
-		// The other properties that can fail draw nothing.
-		for _, property := range []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", "fuzz"} {
-			p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed, " ", flags), protocol))
+// passesOnEverySeed starts a parallel subtest.
+func (p program) passesOnEverySeed(name, protocol, flags string, properties ...string) {
+	p.t.Run(name, func(t *testing.T) {
+		t.Parallel()
+		p.t = t
+		for seed := range 20 {
+			for _, property := range properties {
+				p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed, " ", flags), protocol))
+			}
 		}
-	}
+	})
 }
 
 // The solutions of one assignment have different authors.
