@@ -60,6 +60,9 @@ func TestEditor(t *testing.T) {
 		if code := p.Download("#download", "mine.py"); !strings.Contains(code, "other_exclusive:\n                print('blocks', op.key)\n") {
 			t.Errorf("the download is\n%s", code)
 		}
+		// Other properties fail before that of this link.
+		visit(p, "view=protocol&failure=write-skew&step=2")
+		p.Wait(testEnded + " && " + shows(".cause", "write-skew") + " && " + shows(".debugger", "Step 2 of"))
 		selectInCode(p, "and "+wrongLine)
 		p.Type("and " + rightLine)
 		p.Wait(testEnded + " && " + shows(".verdict", "No failure in 11") + " && !document.querySelector('.debugger')")

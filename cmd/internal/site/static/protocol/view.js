@@ -203,8 +203,9 @@ class ProtocolView {
 
 	#render() {
 		const tester = this.#tester, replay = tester.replay.result, {report} = tester
-		this.#position.replay ??= replay
-		const step = this.#position.replay === replay ? this.#position.id : ''
+		// Another failure may be replayed until the test reaches the chosen one.
+		if (!report?.pending?.includes(tester.chosen) && !tester.replay.stale) this.#position.replay ??= replay
+		const step = (this.#position.replay ?? replay) === replay ? this.#position.id : ''
 		this.#player.show(replay?.run.steps ?? [], step || replay?.start || '')
 		this.#router.replace(this.#link.with('failure', tester.chosen).with('step', step))
 		const call = tester.isStale || tester.replay.stale ? undefined : replay?.calls.at(this.#player.index)
