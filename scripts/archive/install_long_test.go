@@ -55,6 +55,7 @@ func TestInstallations(t *testing.T) {
 }
 
 func copyFiles(t *testing.T, dir string, names ...string) {
+	check(t, os.MkdirAll(dir, 0o777))
 	for _, name := range names {
 		data, err := os.ReadFile("../../" + name)
 		check(t, err)
