@@ -29,10 +29,10 @@ func init() {
 		}},
 		Adapt: func(p *txnproto.Protocol, params txnproto.Params) {
 			p.AwaitsRetries = params.Bool("fallback")
-			p.Polls = p.AwaitsRetries // Only a timer tells that a rerun will not come.
 		},
 		Defaults:       map[string]string{"logic": "node"},
 		Agree:          mergeDependencies,
+		Polls:          true, // Only a timer tells that a slow transaction or a rerun will not come.
 		TellReadOnly:   true,
 		CoordinatorLog: true,
 		New:            newController,
