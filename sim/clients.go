@@ -24,6 +24,9 @@ import (
 // errFewClients cuts short a run that is certain to need more clients.
 var errFewClients = errors.New("the run needs more clients")
 
+// throughputNoise is the factor within which the throughputs of two short runs count as equal.
+const throughputNoise = 1.05
+
 // load is the number of clients with which a run is executed.
 type load struct {
 	clients int
@@ -91,12 +94,12 @@ func mayLackClients(r *reports.Result) bool {
 	if a := r.Availability; a != nil && a.UnavailableNS > 0 && a.Verdict == result.Recovered {
 		return false // An outage occupies any number of clients.
 	}
-	// Overload is certain if the rate exceeds the completion rate divided by the pressure. Far from that limit, more
-	// clients still raise the throughput that the run reports.
+	// Overload is certain if the rate exceeds the completion rate divided by the pressure, beyond noise. Far from that
+	// limit, more clients still raise the throughput that the run reports.
 	const farFromLimit, atLimit = 0.5, 0.95
 	p := pressure(r)
 	if !steady.Of(r).Sustained() {
-		return p < farFromLimit || steady.CompletionRate(r) >= float64(p*r.Settings().Rate)
+		return p < farFromLimit || float64(throughputNoise*steady.CompletionRate(r)) >= float64(p*r.Settings().Rate)
 	}
 	return p < atLimit
 }
@@ -117,17 +120,16 @@ func pressure(r *reports.Result) float64 {
 // improves reports whether a run with more clients should replace one with fewer. It does if it fails a check, so that
 // the failure is reported.
 func improves(more, fewer *reports.Result) bool {
-	const noise = 1.05
 	if more.Verdict.Failed() {
 		return !more.Verdict.NoProgress() && more.Verdict != result.VerdictVirtualTimeBound
 	}
 	switch sustained := steady.Of(more).Sustained(); {
 	case sustained != steady.Of(fewer).Sustained():
 		return sustained
-	case sustained && float64(noise*more.Throughput) > fewer.Throughput:
+	case sustained && float64(throughputNoise*more.Throughput) > fewer.Throughput:
 		return more.Latency.MeanNS < fewer.Latency.MeanNS
 	default:
-		return more.Throughput > float64(noise*fewer.Throughput)
+		return more.Throughput > float64(throughputNoise*fewer.Throughput)
 	}
 }
 
