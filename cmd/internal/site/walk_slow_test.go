@@ -51,12 +51,12 @@ var walks = []walk{
 
 // notState selects the parts of a screen that its address need not restore.
 var notState = strings.Join([]string{
-	"dialog, .menu > div",             // They close, but keep what was typed; see TestTypedTextIsKept.
-	".history, .menu:has(> .history)", // It is disabled while empty, and a new window adds its experiment.
-	".provenance, .facts > span",      // They say whether the link that was opened had the digest of the results.
-	".cluster .status, .inspection",   // They are about an action that changed nothing.
-	".schedule .result.stale",         // It is that of an earlier text.
-	".schedule:has(.problem) .params", // So are their fields, whose values are in the address.
+	"dialog, .menu > div",                    // They close, but keep what was typed; see TestTypedTextIsKept.
+	".history, .menu:has(> .history)",        // It is disabled while empty, and a new window adds its experiment.
+	".provenance, .facts > span",             // They say whether the link that was opened had the digest of the results.
+	".cluster .status, .inspection",          // They are about an action that changed nothing.
+	".schedule .result.stale, .replay.stale", // It is that of an earlier text.
+	".schedule:has(.problem) .params",        // So are their fields, whose values are in the address.
 }, ", ")
 
 const isIdle = `document.querySelector('.manual, #view > div main') && !document.querySelector('.running, .protocol [data-state=idle]')`
