@@ -53,6 +53,7 @@ func TestSettingsAreValid(t *testing.T) {
 	all := profiledFlags
 	for _, b := range benchmarks {
 		settings, _, _ := strings.Cut(b.flags, " --subject-to") // a flag of tune
+		settings, _, _ = strings.Cut(settings, " --until")
 		all = append(all, settings)
 	}
 	for _, flags := range all {
