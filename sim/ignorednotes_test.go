@@ -31,7 +31,7 @@ var ignorable = []struct {
 	{"start-spread=20ms think=40ms", []string{"per-client=1"}},
 	{"shared-cpus=all", []string{"machines=1 replicas=1", "cpus=0", "cpus=0 cpu-message=0s"}},
 	{"cpus=1", []string{"shared-cpus=n1+n2+n3:2"}},
-	{"fsync=5ms cpu-log=1ms initial-leaders=preset", []string{""}},
+	{"fsync=5ms cpu-log=1ms disk-bandwidth=100kB initial-leaders=preset", []string{""}},
 	{"log-syncs=3 disk-sync=parallel", []string{"fsync=0s"}},
 	{"cpu-commit=1ms commit=parallel commit=coordinator-log placement=range", []string{"shards=1", "shards=1 timestamps=oracle", "shards=1 write-path=buffered", "logic=node"}},
 	{"admission-order=lifo admission-order=priority attempt-timeout=1m", []string{"", "mpl=1", "rate=3000"}},

@@ -38,7 +38,7 @@ func TestUntil(t *testing.T) {
 		{"--until p99>50ms --seed 1..3 --clients 3000", "2pl 50 clients 5,000/s 50.0 ms ± 0 51 p99 is 51.0 ms to 16 clients 1,600/s 48.0 ms ± 0 17 p99 is 51.0 ms"},
 		{"--until p99>1ms", "2pl 1 client 100/s 1.00 ms ± 0 2 p99 is 2.00 ms to none – – 1 p99 is 3.00 ms"},
 		{"--until p99>5000s", "2pl 100000 clients 10,000,000/s – not tried; at the highest load, p99 is 100 s"},
-		{"--until starved>10% --rate 50", "2pl 775 arrivals/s 2,400/s 0% ± 0% 781 saturated at 700/s"},
+		{"--until starved>10% --rate 50", "2pl 775 arrivals/s 2,400/s 0% ± 0% 787 saturated at 700/s"},
 	} {
 		var n atomic.Int64
 		args := append([]string{"--protocol", "2pl,to", "--distribution", "uniform", "--jobs", "1"}, strings.Fields(c.args)...)
