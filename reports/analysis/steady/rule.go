@@ -76,7 +76,7 @@ func (p *Plan) checkWindow(step Step, s *Snapshot) Step {
 		step.Phase = Done
 	case s.shortWarmup() && p.ExtendsWarmup && !p.warmupExhausted(s, helps): // slow requests appeared only in the window
 		return Step{At: p.warmupCheckAfter(s.Elapsed)}
-	case enough && (p.precise(s) || p.leavesPrecisionToSeeds(n) && !step.raised), p.windowExhausted(&step, n, s.Work, s.Elapsed):
+	case enough && p.precise(s), p.windowExhausted(&step, n, s.Work, s.Elapsed):
 		step.Phase = Done
 	default:
 		step.Requests = max(n+n/4, min(least, 3*n))
@@ -107,7 +107,8 @@ func (p *Plan) representative(s *Snapshot) bool {
 		w.Transient.Length == 0 && !p.latencyDrifts(s)
 }
 
-// precise reports whether the confidence intervals are narrow enough. A pooled run of a closed loop needs none.
+// precise reports whether the confidence intervals are narrow enough. A pooled run of a closed loop needs none. That of an
+// open loop does, because near the capacity a shorter window understates the tail latency on every seed.
 func (p *Plan) precise(s *Snapshot) bool {
 	if p.OpenLoop {
 		i := s.Window.Latency
@@ -115,10 +116,6 @@ func (p *Plan) precise(s *Snapshot) bool {
 	}
 	return p.Pooled || s.Window.Precise(windowPrecision)
 }
-
-// leavesPrecisionToSeeds reports whether a window of n requests is long enough to show a metastable state, and the mean over
-// seeds has a confidence interval of its own.
-func (p *Plan) leavesPrecisionToSeeds(n uint64) bool { return p.Pooled && n >= metastableRequests }
 
 // latencyDrifts reports whether a queue of an open loop has not settled. A fixed window gets only one chance to show that
 // it has, so it needs fewer autocorrelation times.

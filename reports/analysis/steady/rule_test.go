@@ -101,7 +101,7 @@ func TestStoppingRule(t *testing.T) {
 		"that falls behind":       {open, func(s *Snapshot) { s.Open, s.MeanAge = int(s.Ended), s.Elapsed/4 }, 1010, 2000},
 		"slightly behind":         {open, behind(0.04, 19), 100, 10_000},
 		"behind within the noise": {open, behind(0.04, 20), 100, 200_000},
-		"imprecise over seeds":    {func(p *Plan) { open(p); pooled(p); p.Requests = 18_000 }, func(s *Snapshot) { s.Window.Latency.Half = 5.1 }, 100, 30_000},
+		"imprecise over seeds":    {func(p *Plan) { open(p); pooled(p); p.Requests = 18_000 }, func(s *Snapshot) { s.Window.Latency.Half = 5.1 }, 100, 72_000},
 		"a drifting workload":     {func(p *Plan) { p.Drifts = true }, func(s *Snapshot) { s.MeanAge = 6 * time.Second }, 5000, 20_000},
 		"a target precision":      {func(p *Plan) { p.ExtendsRequests, p.Precision = false, 0.1 }, nil, 100, 1000},
 	} {
