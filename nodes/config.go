@@ -83,6 +83,7 @@ type Config struct {
 	// CPUMessage is what a machine spends to send or to receive a message; see CostsCPU. CPUApply is what a follower
 	// spends on each row of a log entry.
 	CPUMessage, CPUApply time.Duration
+	CPUWakeup            time.Duration // see hardware.MessageCosts
 	// SharedCPUs says which nodes share their CPUs, and whether the clients use any. Only the simulator can set it.
 	SharedCPUs cpushare.Sharing
 	// StageTimes has the CPU time per transaction of each of Protocol.Stages.
@@ -131,7 +132,7 @@ type Config struct {
 const defaultGCInterval = time.Millisecond
 
 func (cfg *Config) messageCosts() hardware.MessageCosts {
-	return hardware.MessageCosts{Message: cfg.CPUMessage, Apply: cfg.CPUApply}
+	return hardware.MessageCosts{Message: cfg.CPUMessage, Wakeup: cfg.CPUWakeup, Apply: cfg.CPUApply}
 }
 
 // ReplicaNode returns the node of a shard's j-th replica.

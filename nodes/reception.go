@@ -63,12 +63,12 @@ func (t *transport) submitMessage(hw *hardware.Server, f *seriesFilter, m *wire.
 	if !m.Unreceived {
 		return f.submitOnce(hw.CPU, m, d, t.loop.Now())
 	}
-	if start, done, ok = f.submitOnce(hw.CPU, m, t.costs.cfg.CPUMessage+d, t.loop.Now()); !ok {
+	if start, done, ok = f.submitOnce(hw.CPU, m, hw.ReceptionTime()+d, t.loop.Now()); !ok {
 		t.skipReception(m)
 		return start, done, false
 	}
 	m.Unreceived = false
-	hw.Work.MessageCPU += t.costs.cfg.CPUMessage
+	hw.ChargeReception(hardware.Transactions, start)
 	return start, done, true
 }
 
@@ -98,9 +98,9 @@ func (c *Cluster) receiveForClient(m *wire.Message) bool {
 		return false
 	}
 	m.Unreceived = false
-	done := hw.Receive(hardware.Transactions)
-	m.Parts[wire.PartCPUService] += c.cfg.CPUMessage
-	m.Parts[wire.PartCPUQueue] += done.Sub(c.loop.Now()) - c.cfg.CPUMessage
+	start, done := hw.Receive(hardware.Transactions)
+	m.Parts[wire.PartCPUService] += done.Sub(start)
+	m.Parts[wire.PartCPUQueue] += start.Sub(c.loop.Now())
 	c.net.queued.add(hw, m, done)
 	m.Departed = done // the second delivery involves no network
 	c.loop.At(done, c.net.atClient, m.Index())

@@ -75,7 +75,7 @@ func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Durat
 		t.pool.Free(m)
 		return event.Never
 	}
-	if t.costs.cfg.CPUMessage > 0 {
+	if t.costs.cfg.messageCosts().Charged() {
 		delay = t.chargeSender(m, from, to, delay)
 	}
 	m.Departed = t.loop.Now().Add(delay)

@@ -207,7 +207,7 @@ func (r *run) assemble() error {
 		Shards: s.Shards, Replicas: s.CopiesOfShard(), Machines: s.Machines, ReplicaNodes: replicaNodes(r.zones, s), ParallelLeaderSync: s.SyncsInParallel(),
 		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: s.LeaderReads(), Staleness: s.MaxStaleness(),
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
-		CPUMessage: s.CPUMessage, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
+		CPUMessage: s.CPUMessage, CPUWakeup: s.CPUWakeup, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
 		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),
 		Disk: logDisk(s), SharedCPUs: cpuSharing(s),
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},

@@ -46,6 +46,8 @@ func TestMessagesDelayASingleClient(t *testing.T) {
 		hops, ends time.Duration
 	}{
 		{"read=1", 2, 2},
+		{"read=1 cpu-wakeup=3ms", 2, 5},
+		{"update=1 cpu-wakeup=3ms cpu-message=0s " + replicated, 6, 12}, // two requests, an append and its response
 		{"update=1", 4, 4},
 		{"update=1 logic=node", 2, 2},                                    // the procedure's messages stay within the node
 		{"update=1 " + replicated, 6, 8},                                 // and an append to the first follower, and its response

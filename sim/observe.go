@@ -55,7 +55,7 @@ func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
 		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
-		CPUMessage: s.CPUMessage, CPULog: s.CPULog, CPUs: s.CPUs, CPUSharing: cpuSharing(s), LogSyncs: s.LogSyncs, ParallelDisk: logDisk(s).Parallel,
+		CPUMessage: s.CPUMessage, CPUWakeup: s.CPUWakeup, CPULog: s.CPULog, CPUs: s.CPUs, CPUSharing: cpuSharing(s), LogSyncs: s.LogSyncs, ParallelDisk: logDisk(s).Parallel,
 		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
 		SQL: registry.Is(registry.Workload, s.Workload, "sql"),
 	}

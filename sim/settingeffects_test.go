@@ -121,6 +121,7 @@ func probes() []probe {
 		{"cpu-sequence", "6us", "20ms", "", slower},
 		{"cpu-schedule", "5us", "20ms", "", slower},
 		{"cpu-message", "5us", "1ms", "", changes},
+		{"cpu-wakeup", "0s", "1ms", "", changes},
 		{"cpu-apply", "3us", "20ms", "cpus=1", changes},
 		{"cpu-row", "1us", "1ms", "scan=1 ops=1", slower},
 		{"cpu-row", "1us", "1ms", "", slower},

@@ -33,7 +33,7 @@ type Fit struct {
 }
 
 type probeRecord struct {
-	Operation  string  `json:"operation"`
+	Updates    float64 `json:"updates"`
 	Ops        int     `json:"ops"`
 	Clients    int     `json:"clients"`
 	Throughput float64 `json:"throughput"`
@@ -91,7 +91,7 @@ const slowDiskDivisor = 4
 // user has chosen the disk.
 func (p *prober) tryDisk() (latency time.Duration, _ error) {
 	const requests = 10
-	update := &probe{operation: "update", ops: 1, clients: 1}
+	update := &probe{updates: 1, ops: 1, clients: 1}
 	if err := p.prepare(update, probeLength{slices: 1, requests: requests}); err != nil {
 		return 0, err
 	}
@@ -129,11 +129,11 @@ func (p *prober) addDelays(length probeLength) (err error) {
 		run := &p.Runs[i]
 		network, _ := networkDelay(run) // Expand has validated it.
 		if p.network[run.Network] == nil && network.Mean() > 0 {
-			p.network[run.Network] = &probe{operation: "read", ops: 1, clients: 1, network: network.Mean()}
+			p.network[run.Network] = &probe{ops: 1, clients: 1, network: network.Mean()}
 			err = errors.Join(err, p.add(length, p.network[run.Network]))
 		}
 		if fsync := run.Fsync.String(); p.fsync[fsync] == nil && run.Fsync.Mean() > 0 {
-			p.fsync[fsync] = &probe{operation: "update", ops: 1, clients: 1, network: network.Mean(), fsync: run.Fsync.Mean()}
+			p.fsync[fsync] = &probe{updates: 1, ops: 1, clients: 1, network: network.Mean(), fsync: run.Fsync.Mean()}
 			err = errors.Join(err, p.add(length, p.fsync[fsync]))
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"interleave/experiments/realcluster/machine"
 	"interleave/experiments/realcluster/transport"
 	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 	"interleave/sim"
@@ -37,6 +38,7 @@ type knownCluster struct {
 	failsAfter        int     // slices of rows, unless it is 0
 	network, fsync    time.Duration
 	message, logWrite time.Duration // CPU times
+	wakeup            time.Duration
 
 	plans   []*transport.Plan // of the rows' slices
 	configs []load.Config
@@ -65,6 +67,11 @@ func (c *knownCluster) Run(plan *transport.Plan, config load.Config) (*result.Re
 	}
 	settings := implementation.with(plan.WorkloadParams)
 	delete(settings, "value-bytes")
+	if shards := settings["txn-shards"]; shards != "" {
+		settings["workload-param"] = "txn-shards=" + shards
+		delete(settings, "txn-shards")
+	}
+	settings["cpu-wakeup"] = c.wakeup.String()
 	settings["network"], settings["fsync"] = rng.Lognormal(c.network, latencySigma).String(), rng.Lognormal(sync, latencySigma).String()
 	if plan.Network.Mean() > 0 {
 		settings["network"] = (c.network + plan.Network.Mean()).String()
@@ -78,6 +85,9 @@ func (c *knownCluster) Run(plan *transport.Plan, config load.Config) (*result.Re
 	r := must(sim.Run(c.t.Context(), must(s.Expand())[0], sim.Options{}))
 	r.Resources.Fsyncs /= 2 // The real cluster counts writes.
 	cpu := 2*time.Duration(r.Resources.MessageCount)*c.message + time.Duration(r.Resources.Fsyncs)*c.logWrite
+	if c.wakeup > 0 {
+		cpu = time.Duration(runset.BusiestCPU(r).Utilisation * float64(r.WindowNS) * float64(c.cpus))
+	}
 	r.Measured = &result.Measurement{LogWriteNS: int64(2*sync + c.logWrite), CPUTimeNS: int64(float64(cpu) * (1 - c.throttled))}
 	return r, nil
 }
@@ -128,6 +138,18 @@ func TestProbesFindTheCosts(t *testing.T) {
 			!near(must(networkDelay(&run)).Mean(), cluster.network, tolerance) || !near(run.Fsync.Mean(), cluster.fsync, tolerance) {
 			t.Errorf("%d CPUs: fitted %s", cpus, run.Command())
 		}
+	}
+}
+
+func TestProbesTellWakeupsFromMessages(t *testing.T) {
+	s, cluster := studyOf(t, "protocol: to, clients: 32, duration: 1s, network: 0s, fsync: 0s")
+	s.Slices, cluster.cpus = 1, 1
+	cluster.network, cluster.fsync, cluster.logWrite = time.Microsecond, 15*time.Microsecond, 150*time.Microsecond
+	cluster.message, cluster.wakeup = 7*time.Microsecond, 40*time.Microsecond
+	must(0, s.Predict(must(s.Probe())))
+	run := must(s.Spec.Expand())[0]
+	if !near(run.CPUWakeup, cluster.wakeup, 0.25) || !near(run.CPUMessage, cluster.message, 0.25) {
+		t.Errorf("fitted %s", run.Command())
 	}
 }
 

@@ -1,39 +1,30 @@
 package measure
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
-	"time"
 
 	"interleave/experiments/realcluster/machine"
 	"interleave/internal/base/cpushare"
-	"interleave/internal/kernel/rng"
 	"interleave/reports/result"
-	"interleave/sim/spec"
 )
 
-// The costs of the machines are four times: the latency and the CPU time of a message, the latency of a sync, and the CPU
-// time of a log write. They are fitted together to the throughput of six probes without delays. Reads need no log, and one
-// client mostly waits, whereas many compete for the CPUs.
+// The costs of the machines are five times: the latency and the CPU time of a message, the CPU time to wake its receiver, the
+// latency of a sync, and the CPU time of a log write. They are fitted together to the throughput of six probes without delays.
 //
-// These are effective costs, which include what the operating system and the Go runtime spend on each step. A real message
-// gets cheaper with the load, because several share a system call, so the probes follow the loads of the study.
+// These are effective costs, which include what the operating system and the Go runtime spend on each step. Messages share
+// wake-ups under load, so the probes have one, few and many clients. Contention moves a run between these loads, because
+// a client that waits sends nothing.
 
 // implementation has the settings that follow from the cluster's code. BoltDB syncs the pages of a write, and then its
 // metadata. Shards and controllers take about 4% of the CPU time in a profile, which is too little to fit.
 var implementation = values{"log-syncs": "2", "cpu-op": "2µs", "cpu-commit": "4µs", "cpu-check": "500ns"}
 
 // describedSettings are all that a fit sets, apart from network and fsync.
-var describedSettings = append([]string{"cpus", "shared-cpus", "cpu-message", "cpu-log"}, implementation.names()...)
+var describedSettings = append([]string{"cpus", "shared-cpus", "cpu-message", "cpu-wakeup", "cpu-log"}, implementation.names()...)
 
 const (
-	// A heavy probe has enough clients to show contention for CPUs. With more than the limits, a request would outlast the
-	// warm-up.
-	minHeavyClients, maxHeavyClients, maxLightClients = 4, 64, 32
-
 	machineAnchor = 0.1
 	latencySigma  = 0.3 // of the lognormal latencies, as in the default of fsync
 	// toleratedMisfit is the factor by which the model may miss a probe without a note.
@@ -65,49 +56,11 @@ func countCPUs(pools []machine.Pool) (actual, whole float64) {
 	return actual, whole
 }
 
-// machineProbes have one client, the lightest load of the study, and its heaviest.
-type machineProbes struct {
-	oneReader, oneWriter, readers, writers, manyReaders, manyWriters *probe
-}
-
-func (m machineProbes) all() []*probe {
-	return []*probe{m.oneReader, m.oneWriter, m.readers, m.writers, m.manyReaders, m.manyWriters}
-}
-
-// concurrency estimates how many requests of a run are active at once, on a cluster where one update takes the given time
-// without added delays.
-func concurrency(run *spec.Run, update time.Duration) int {
-	most := min(run.Clients, cmp.Or(run.MPL, run.Clients))
-	if run.Rate == 0 {
-		return most
-	}
-	// Most sessions of an open loop are idle, so apply Little's law. Time in an added delay puts no load on the machines.
-	const updatesPerRequest = 4 // its operations, and the two rounds of its commit
-	return min(most, int(math.Ceil(run.Rate*updatesPerRequest*update.Seconds())))
-}
-
-// newMachineProbes returns probes with the given window, for a cluster where one client's update takes the given time.
-func newMachineProbes(runs []spec.Run, window, update time.Duration) machineProbes {
-	light, heavy := maxLightClients, minHeavyClients
-	for i := range runs {
-		clients := concurrency(&runs[i], update)
-		light = min(light, max(clients, 2))
-		heavy = max(heavy, min(clients, maxHeavyClients))
-	}
-	// A reader's commit is a burst of cheap messages, so its transactions are as long as the window allows.
-	const maxReads, updatesPerRead = 30, 3
-	reads := min(int(window/update)/updatesPerRead, maxReads)
-	reading := func(clients int) *probe { return &probe{operation: "read", ops: reads, clients: clients} }
-	writing := func(clients, ops int) *probe { return &probe{operation: "update", ops: ops, clients: clients} }
-	const acrossShards = 3
-	return machineProbes{reading(1), writing(1, 1), reading(light), writing(light, acrossShards), reading(heavy), writing(heavy, 1)}
-}
-
 // fitMachines fits the costs to the probes without delays.
 func (p *prober) fitMachines(f *Fit, warn func(string)) error {
-	m, probes := p.machines, p.machines.all()
+	probes := p.machines.all()
 	for _, one := range probes {
-		f.Probes = append(f.Probes, probeRecord{one.operation, one.ops, one.clients, one.measured.Throughput})
+		f.Probes = append(f.Probes, probeRecord{one.updates, one.ops, one.clients, one.measured.Throughput})
 		f.OtherCPU += one.measured.Measured.OtherCPU / float64(len(probes))
 	}
 
@@ -117,22 +70,10 @@ func (p *prober) fitMachines(f *Fit, warn func(string)) error {
 		warn(fmt.Sprintf("quotas allow %.4g CPUs, which the model treats as %v at %.0f%% speed; it lacks the pauses of throttling, so expect errors in latency",
 			actual, whole, 100*actual/whole))
 	}
-	cpuTimePer := func(r *result.Result, steps uint64) rng.Dist {
-		inModel := time.Duration(float64(r.Measured.CPUTimeNS) * whole / actual)
-		return rng.Constant(max(inModel/time.Duration(max(steps, 1)), time.Microsecond))
-	}
-	// The first guess is that half of a round trip, and half of a write with its two syncs, is spent waiting.
-	waiting := func(ns int64) rng.Dist {
-		return rng.Lognormal(max(time.Duration(ns)/4, time.Microsecond), latencySigma)
-	}
 	q := problem{probes: probes, metric: func(r *result.Result) float64 { return r.Throughput }, anchor: machineAnchor}
-	q.unknowns = []unknown{
-		{"network", waiting(m.oneReader.measured.Latency.P50NS / int64(m.oneReader.ops))},
-		{"fsync", waiting(m.oneWriter.measured.Measured.LogWriteNS)},
-		{"cpu-message", cpuTimePer(m.readers.measured, 2*m.readers.measured.Resources.MessageCount)}, // It is sent and received.
-		{"cpu-log", cpuTimePer(m.writers.measured, 2*m.writers.measured.Resources.Fsyncs)},           // Messages take the other half.
-	}
-	q.unknowns = slices.DeleteFunc(q.unknowns, func(u unknown) bool { return slices.Contains(modelCosts, u.setting) && p.fixes(u.setting) })
+	q.unknowns = slices.DeleteFunc(p.machines.guesses(whole/actual), func(u unknown) bool {
+		return slices.Contains(modelCosts, u.setting) && p.fixes(u.setting)
+	})
 	f.Machines = implementation.with(p.chosenCosts()).with(sharing(p.Cluster.CPUPools()))
 	q.known = f.Machines
 	solved, err := p.solveMachines(q)

@@ -108,14 +108,23 @@ func TestDefaultDurationCoversASurge(t *testing.T) {
 
 func TestLoadOfProbes(t *testing.T) {
 	for yaml, want := range map[string][2]int{
-		"clients: 1000":                    {32, 64},
-		"clients: 1000, mpl: 8":            {8, 8},
-		"clients: 1000, rate: [10, 2400]":  {2, 10},
-		"clients: [6, 1000], rate: 100000": {6, 64},
+		"clients: 1000":                    {64, 64},
+		"clients: 1000, mpl: 8":            {16, 8},
+		"clients: 1000, rate: [10, 2400]":  {16, 10},
+		"clients: [6, 1000], rate: 100000": {64, 64},
 	} {
 		m := newMachineProbes(must(Expand(specOf(t, yaml), true)), time.Second, time.Millisecond)
-		if got := [2]int{m.readers.clients, m.manyReaders.clients}; got != want {
+		if got := [2]int{m.manyLong.clients, m.manyShort.clients}; got != want {
 			t.Errorf("%s: the probes have %v clients, want %v", yaml, got, want)
+		}
+	}
+}
+
+func TestProbesWriteAsMuchAsTheStudy(t *testing.T) {
+	for yaml, want := range map[string]float64{"mix: c": 0, "mix: b": 0.05, "update: 1": 1, "rmw: 1": 0.5, "mix: [a, b, c]": 0.05, "workload: tpcc": 0.5} {
+		m := newMachineProbes(must(Expand(specOf(t, yaml), true)), time.Second, time.Millisecond)
+		if got := m.fewLong.updates; got < want-0.03 || got > want+0.03 {
+			t.Errorf("%s: the probe's share of updates is %v, want %v", yaml, got, want)
 		}
 	}
 }

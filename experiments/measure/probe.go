@@ -12,11 +12,12 @@ import (
 	"interleave/sim/spec"
 )
 
-// A probe is a short run of 2pl without contention, whose transactions only read or only update. It is a closed
-// loop without limits or deadlines, whatever the runs of the study are.
+// A probe is a short run of 2pl without contention. It is a closed loop without
+// limits or deadlines, whatever the runs of the study are.
 type probe struct {
-	operation    string // read or update
+	updates      float64 // the share of the operations; the others read
 	ops, clients int
+	oneShard     bool // each transaction stays on one shard
 	// delays are added on the real cluster.
 	network, fsync time.Duration
 
@@ -79,8 +80,15 @@ func newProber(s *Study) *prober {
 
 // runOf returns a probe with further settings.
 func (p *prober) runOf(of *probe, settings values) (spec.Run, error) {
-	s, own := spec.New(), values{of.operation: "1", "ops": strconv.Itoa(of.ops), "clients": strconv.Itoa(of.clients)}
-	if err := p.common.with(own).with(settings).setIn(s); err != nil {
+	s, own := spec.New(), values{
+		"read": fmt.Sprint(1 - of.updates), "update": fmt.Sprint(of.updates),
+		"ops": strconv.Itoa(of.ops), "clients": strconv.Itoa(of.clients),
+	}
+	err := p.common.with(own).with(settings).setIn(s)
+	if of.oneShard {
+		err = errors.Join(err, s.Add("workload-param", "txn-shards=1"))
+	}
+	if err != nil {
 		return spec.Run{}, err
 	}
 	runs, err := s.Expand()

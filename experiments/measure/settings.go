@@ -48,7 +48,7 @@ var (
 		starvation-after starvation-rule starvation-attempts history rate add-clients max-open mpl mpl-keep deadline fault
 		admission-order backoff-factor attempt-timeout`)
 	// modelCosts describe hardware, of which the cluster has its own.
-	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-apply bandwidth disk-bandwidth
+	modelCosts = strings.Fields(`cpus cpu-op cpu-row cpu-commit cpu-check cpu-step cpu-message cpu-wakeup cpu-apply bandwidth disk-bandwidth
 		shared-cpus cpu-log log-syncs disk-sync`)
 	// predictionOnly settings are reported as not applying to the measurement.
 	predictionOnly = slices.Concat(modelCosts, strings.Fields(`serve latch batch-checks retry-discount local-latency initial-leaders

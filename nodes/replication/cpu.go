@@ -20,7 +20,7 @@ type replicaCPUs struct {
 func cpusOf(c *nodes.Cluster) replicaCPUs {
 	cfg := c.Config()
 	cpus := replicaCPUs{loop: cfg.Loop}
-	if cfg.CPUMessage > 0 || cfg.CPUApply > 0 {
+	if cfg.CPUMessage > 0 || cfg.CPUWakeup > 0 || cfg.CPUApply > 0 {
 		for n := range txnproto.NodeID(cfg.Machines) {
 			cpus.servers = append(cpus.servers, nodes.ServerOf(c, n))
 		}
@@ -49,7 +49,8 @@ func (c *replicaCPUs) queue(n txnproto.NodeID, shard txnproto.ShardID, rows int,
 	}
 	hw := c.servers[n]
 	if *queued = hw.ChargesMessages(); *queued {
-		c.loop.At(hw.Receive(hardware.Replication), h, arg)
+		_, done := hw.Receive(hardware.Replication)
+		c.loop.At(done, h, arg)
 	}
 	hw.Apply(shard, rows)
 	return *queued

@@ -27,7 +27,7 @@ func withCostsOfOneCPU(t *testing.T, table string, cells []measuredCell) string 
 			return d.spec.CPUs == 1 && d.spec.Workload == c.spec.Workload && disk(d) == disk(c)
 		})]
 		row := rows[c.FileRows[0]-1]
-		for _, cost := range []string{"network", "fsync", "cpu-message", "cpu-log"} {
+		for _, cost := range []string{"network", "fsync", "cpu-message", "cpu-wakeup", "cpu-log"} {
 			row[column] = shell.ParseCommand(row[column]).With(cost, donor.spec.Get(cost)).String()
 		}
 		changed = append(changed, row)

@@ -81,6 +81,7 @@ type Run struct {
 	CPUCheck       time.Duration
 	CPUStep        time.Duration
 	CPUMessage     time.Duration // to send or to receive a message
+	CPUWakeup      time.Duration // to wake a receiver, for all the messages that arrive meanwhile
 	CPUApply       time.Duration // for a follower to apply one row
 	CPULog         time.Duration // for a replica to write one batch to its log
 	CPUSequence    time.Duration // per transaction in a sequencer

@@ -406,6 +406,7 @@ func clusterFields() []Field {
 		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
 		durationField(Field{Name: "cpu-step", Group: groupCluster, alternatives: usualValues, Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
 		durationField(Field{Name: "cpu-message", Group: groupCluster, alternatives: usualValues, Help: "CPU time to send or to receive a message, at every node and service"}, func(r *Run) *time.Duration { return &r.CPUMessage }),
+		durationField(Field{Name: "cpu-wakeup", Group: groupCluster, alternatives: usualValues, Help: "CPU time to wake the receiver of a message, shared by those that arrive while it waits for a CPU"}, func(r *Run) *time.Duration { return &r.CPUWakeup }),
 		durationField(Field{Name: "cpu-apply", Group: groupCluster, alternatives: usualValues, Help: "CPU time for a follower, or etcd's leader, to apply one row of a log entry"}, func(r *Run) *time.Duration { return &r.CPUApply }),
 		cpuLogField(),
 		cpuSequenceField(),

@@ -224,6 +224,7 @@ var Rows = []Row{
 	{Name: "cpu-check", Default: "3µs", Label: "CPU time per check", AxisTitle: "CPU time per conflict check"},
 	{Name: "cpu-step", Default: "100ns", Label: "CPU time per list entry", AxisTitle: "CPU time per list entry"},
 	{Name: "cpu-message", Default: "5µs", IfAbsent: "0s", Label: "CPU time per message", AxisTitle: "CPU time per message"},
+	{Name: "cpu-wakeup", Default: "0s", OmitDefault: true, Label: "CPU time per wake-up", AxisTitle: "CPU time per wake-up"},
 	{Name: "cpu-apply", Default: "3µs", IfAbsent: "0s", Label: "CPU time per applied row", AxisTitle: "CPU time per applied row"},
 	{Name: "cpu-log", Default: "0s", OmitDefault: true, Label: "CPU time per log write", AxisTitle: "CPU time per log write"},
 	// The next two defaults are the times of the work that these threads do for every transaction in the authors'

@@ -10,7 +10,8 @@ import (
 
 // The CPU time of messages
 //
-// A machine spends the same CPU time on each message that it sends or receives.
+// A machine spends the same CPU time on each message that it sends or receives. A receiver must also be woken, which
+// the messages share that arrive before it gets a CPU. A message is thus cheaper under load.
 //
 // A receiver queues for a CPU before it sees the message. A sender does not queue, because it is already
 // running: as for a controller's work, the time is added at the end of the queue, and delays only what the
@@ -19,8 +20,12 @@ import (
 // MessageCosts are the CPU times of communication.
 type MessageCosts struct {
 	Message time.Duration // to send or to receive one
+	Wakeup  time.Duration // to wake a receiver
 	Apply   time.Duration // for a follower to apply one row of a log entry
 }
+
+// Charged reports whether messages cost CPU time.
+func (c MessageCosts) Charged() bool { return c.Message > 0 || c.Wakeup > 0 }
 
 // Traffic says whose message a machine spends CPU time on.
 type Traffic uint8
@@ -45,21 +50,38 @@ func (s *Server) Send(t Traffic, ready time.Duration) time.Duration {
 	return max(ready+d, e.done.Sub(now))
 }
 
-// Receive queues a message for the CPU, and returns when the CPU has received it.
-func (s *Server) Receive(t Traffic) (done event.Time) {
-	s.Work.addMessage(t, s.costs.Message)
-	_, done = s.CPU.Submit(s.costs.Message)
-	return done
+// ReceptionTime returns the CPU time for receiving a message that arrives now.
+func (s *Server) ReceptionTime() time.Duration {
+	if s.loop.Now() < s.wakesAt {
+		return s.costs.Message
+	}
+	return s.costs.Message + s.costs.Wakeup
+}
+
+// ChargeReception records that a message has been queued for its ReceptionTime, which begins at start.
+func (s *Server) ChargeReception(t Traffic, start event.Time) {
+	s.Work.addMessage(t, s.ReceptionTime())
+	if s.loop.Now() >= s.wakesAt {
+		s.wakesAt = start
+	}
+}
+
+// Receive queues a message for the CPU, and returns when the CPU begins and ends to receive it.
+func (s *Server) Receive(t Traffic) (start, done event.Time) {
+	start, done = s.CPU.Submit(s.ReceptionTime())
+	s.ChargeReception(t, start)
+	return start, done
 }
 
 // ReceiveInline is Receive for a message that is handled at once. What the current event sends waits for the CPU instead.
 func (s *Server) ReceiveInline(t Traffic) {
-	s.DelaySendsUntil(s.Receive(t).Add(-s.costs.Message))
-	s.ExtendSendDelay(s.costs.Message)
+	start, done := s.Receive(t)
+	s.DelaySendsUntil(start)
+	s.ExtendSendDelay(done.Sub(start))
 }
 
 // ChargesMessages reports whether messages cost CPU time.
-func (s *Server) ChargesMessages() bool { return s.costs.Message > 0 }
+func (s *Server) ChargesMessages() bool { return s.costs.Charged() }
 
 // Apply charges a follower for the rows of the log entries that it has received. Nothing waits for that work.
 // Under full replication the log holds inputs and no rows, and each region pays for executing them instead.

@@ -30,6 +30,7 @@ type Server struct {
 
 	loop     *event.Loop
 	costs    MessageCosts
+	wakesAt  event.Time // when the last wake-up gets a CPU
 	eventCPU eventCPU
 	pages    PageConfig
 	pageKey  uint64
@@ -65,6 +66,7 @@ func (s *Server) Crash() {
 	if !s.SharesCPU {
 		s.Work.LostCPU -= s.CPU.Remaining() // already charged, and never to be done
 		s.CPU.Clear()
+		s.wakesAt = 0
 	}
 	for _, d := range s.Data {
 		d.Clear()

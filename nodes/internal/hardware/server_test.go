@@ -34,3 +34,18 @@ func TestAddCoversEveryField(t *testing.T) {
 		t.Errorf("got %+v, want %+v", sum, w)
 	}
 }
+
+func TestWaitingMessagesShareAWakeup(t *testing.T) {
+	var s Server
+	loop := event.New()
+	s.Init(loop, 1, 0, station.NewCPU(loop, 1), station.DiskConfig{}, PageConfig{}, MessageCosts{Message: 1, Wakeup: 10})
+	// The first message finds the CPU idle, and wakes the server at once. The second must wait, and the third joins it.
+	for i, want := range []event.Time{11, 22, 23} {
+		if _, done := s.Receive(Transactions); done != want {
+			t.Errorf("message %d is received at %d, want %d", i+1, done, want)
+		}
+	}
+	if s.Work.MessageCPU != 23 {
+		t.Errorf("the messages were charged %v, want 23ns", s.Work.MessageCPU)
+	}
+}

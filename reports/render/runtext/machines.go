@@ -15,7 +15,7 @@ import (
 )
 
 // mainCosts are the fitted settings that Machines states. The spec of each result has the others.
-var mainCosts = []string{"network", "fsync", "cpu-message", "cpu-log"}
+var mainCosts = []string{"network", "fsync", "cpu-message", "cpu-wakeup", "cpu-log"}
 
 // Machines returns a paragraph on what was measured, under which delays, and with which fitted costs. It returns nil
 // unless the runs are measurements, with or without their predictions.

@@ -92,6 +92,7 @@ var settingRules = map[string]rule{
 	"cpu-commit":     sometimes("0s exp:0.01T exp:0.03T"),
 	"cpu-message":    sometimes("0s 0.00002T 0.0002T 0.002T").withChance(0.5),
 	"cpu-apply":      sometimes("0s 0.00002T 0.002T").withChance(0.3),
+	"cpu-wakeup":     sometimes("0.0002T 0.002T").withChance(0.2).drawnLate(),
 	"cpu-row":        sometimes("0s 0.0002T").withChance(0.1).drawnLate(),
 	"local-latency":  sometimes("0.0002T 0.002T").withChance(0.3).drawnLate(),
 	"gc-interval":    sometimes("0.0002T 0.1T").withChance(0.2).drawnLate(),

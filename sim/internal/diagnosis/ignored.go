@@ -209,7 +209,7 @@ func (r *run) whyNothingIsShared() message.Message {
 	}
 	matters := func(g cpushare.Group) bool {
 		cpus := cmp.Or(g.CPUs, s.CPUs)
-		clientsPay := g.Clients && s.CPUMessage > 0
+		clientsPay := g.Clients && s.CPUMessage+s.CPUWakeup > 0
 		nodesCompete := len(g.Nodes) > 1 && cpus > 0
 		resized := len(g.Nodes) > 0 && cpus != s.CPUs
 		return clientsPay || nodesCompete || resized

@@ -51,10 +51,10 @@ type Settings struct {
 	Retry                                         client.RetryPolicy
 	Policies                                      policies.Selection
 
-	Backoff, BackoffMax, Think                   time.Duration
-	Warmup, StarvationAfter                      time.Duration
-	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply time.Duration
-	CPUMessage, CPULog, Fsync, LocalLatency      time.Duration
+	Backoff, BackoffMax, Think                         time.Duration
+	Warmup, StarvationAfter                            time.Duration
+	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply       time.Duration
+	CPUMessage, CPUWakeup, CPULog, Fsync, LocalLatency time.Duration
 
 	RoundTrip    time.Duration // the longest in the network
 	Loopback     time.Duration // the mean latency within a node, which the network can hold below LocalLatency
