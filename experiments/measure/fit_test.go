@@ -224,7 +224,7 @@ func TestFinalFitKeepsTheCostsOfFinishedProbes(t *testing.T) {
 		}
 		return simulate(phase, jobs)
 	}
-	s.prober.finalCosts.misfit = toleratedMisfit + 1
+	s.prober.costs.misfit = toleratedMisfit + 1
 	var notes string
 	s.Note = func(text string) { notes += text }
 	measureAll(s, fit)

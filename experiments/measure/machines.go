@@ -90,16 +90,15 @@ func (p *prober) fitMachines(f *Fit, warn func(string)) error {
 }
 
 // solveMachines solves the problem of fitMachines, unless its probes have had no slice since the last call.
-func (p *prober) solveMachines(q problem) (*solution, error) {
-	if p.finalCosts != nil {
-		return p.finalCosts, nil
+func (p *prober) solveMachines(q problem) (_ *solution, err error) {
+	if p.costsAreFinal {
+		return p.costs, nil
 	}
 	p.Progress("fitting", "the costs of the machines")
-	solved, err := p.solve(q)
-	if !slices.ContainsFunc(q.probes, func(one *probe) bool { return !one.finished() }) {
-		p.finalCosts = solved
-	}
-	return solved, err
+	q.start = p.costs
+	p.costs, err = p.solve(q)
+	p.costsAreFinal = err == nil && !slices.ContainsFunc(q.probes, func(one *probe) bool { return !one.finished() })
+	return p.costs, err
 }
 
 // fixes reports whether the user has chosen one value of a cost for all runs. Several values are alternatives to the machines,

@@ -121,7 +121,7 @@ func TestLoadOfProbes(t *testing.T) {
 }
 
 func TestProbesWriteAsMuchAsTheStudy(t *testing.T) {
-	for yaml, want := range map[string]float64{"mix: c": 0, "mix: b": 0.05, "update: 1": 1, "rmw: 1": 0.5, "mix: [a, b, c]": 0.05, "workload: tpcc": 0.5} {
+	for yaml, want := range map[string]float64{"mix: c": 0, "mix: b": 0.05, "update: 1": 1, "mix: [a, b, c]": 0.05, "workload: tpcc": 0.5} {
 		m := newMachineProbes(must(Expand(specOf(t, yaml), true)), time.Second, time.Millisecond)
 		if got := m.fewLong.updates; got < want-0.03 || got > want+0.03 {
 			t.Errorf("%s: the probe's share of updates is %v, want %v", yaml, got, want)

@@ -55,9 +55,9 @@ type prober struct {
 	noSync bool
 
 	machines machineProbes
-	// finalCosts is set once the finished machine probes are solved. Under long delays they have only one slice, so the
-	// provisional fit already does that.
-	finalCosts *solution
+	costs    *solution // of the machine probes so far
+	// costsAreFinal says that those had finished. Under long delays they have only one slice, so the provisional fit is final.
+	costsAreFinal bool
 	// network and fsync have a probe for each added delay other than 0, by the value of its setting.
 	network, fsync map[string]*probe
 	runs           []*slicedRun // of all these probes

@@ -23,6 +23,7 @@ type problem struct {
 	// anchor weighs the distance of each time from its guess against the error of a probe. It decides between times that
 	// the probes cannot tell apart.
 	anchor float64
+	start  *solution // of a similar problem, from which the search is shorter; may be nil
 }
 
 type unknown struct {
@@ -30,7 +31,7 @@ type unknown struct {
 	guess   rng.Dist
 }
 
-// maxFactor bounds the search: a time stays within this factor of its guess.
+// maxFactor bounds the search: a time stays within this factor of its first value.
 const maxFactor = 100
 
 // at returns the time for a logarithm of its factor.
@@ -42,14 +43,27 @@ type solution struct {
 }
 
 func (p *prober) solve(q problem) (*solution, error) {
-	residuals := func(points ...[]float64) ([][]float64, error) { return p.residuals(q, points) }
+	fromGuess := func(x []float64) []float64 {
+		x = slices.Clone(x)
+		for i := 0; q.start != nil && i < len(x); i++ {
+			x[i] += math.Log(float64(q.start.times[i].Mean()) / float64(q.unknowns[i].guess.Mean()))
+		}
+		return x
+	}
+	residuals := func(points ...[]float64) ([][]float64, error) {
+		var moved [][]float64
+		for _, x := range points {
+			moved = append(moved, fromGuess(x))
+		}
+		return p.residuals(q, moved)
+	}
 	best, err := leastsq.Minimize(residuals, len(q.unknowns), math.Log(maxFactor))
 	if err != nil {
 		return nil, err
 	}
 	var times []rng.Dist
-	for i, u := range q.unknowns {
-		times = append(times, u.at(best.X[i]))
+	for i, x := range fromGuess(best.X) {
+		times = append(times, q.unknowns[i].at(x))
 	}
 	errors := best.Residuals[:len(q.probes)]
 	return &solution{times, math.Exp(max(slices.Max(errors), -slices.Min(errors)))}, nil
