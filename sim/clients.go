@@ -98,10 +98,8 @@ func mayLackClients(r *reports.Result) bool {
 	// limit, more clients still raise the throughput that the run reports.
 	const farFromLimit, atLimit = 0.5, 0.95
 	p := pressure(r)
-	if !steady.Of(r).Sustained() {
-		return p < farFromLimit || float64(throughputNoise*steady.CompletionRate(r)) >= float64(p*r.Settings().Rate)
-	}
-	return p < atLimit
+	overloaded := !steady.Of(r).Sustained() && float64(throughputNoise*steady.CompletionRate(r)) < float64(p*r.Settings().Rate)
+	return p < farFromLimit || p < atLimit && !overloaded
 }
 
 // pressure returns the highest of the shares that grow at least in proportion to throughput, and that cannot exceed 1: the

@@ -16,6 +16,7 @@ var withoutAlternatives = map[string]string{
 	"shared-cpus":                         "it describes a test bench rather than a deployment; cpus varies how scarce CPUs are",
 	"admission-order attempt-timeout":     "they are remedies and causes of overload, and so the subject of an experiment",
 	"backoff-factor":                      "backoff and backoff-max vary the same delays",
+	"cpu-wakeup":                          "cpu-message varies the CPU time of the same messages",
 	"deadline":                            "it defines the metric by which runs are ranked",
 	"priority":                            "its values name the classes of one workload",
 	"rate":                                "the search over load varies it in an open loop",

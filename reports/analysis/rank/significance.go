@@ -36,11 +36,11 @@ func (v *Variant) Differs(o *Variant) bool {
 func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) && v.Stands(*o) }
 
 func (v *Variant) beats(o *Variant, alpha float64) bool {
-	why := o.Exclusion()
-	if !v.Value.Known() || !why.competes() {
+	exclusion := o.Exclusion()
+	if !v.Value.Known() || !exclusion.competes() {
 		return false
 	}
-	ahead := why != NotExcluded || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
+	ahead := exclusion != NotExcluded || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
 	return ahead && v.Ranked() && !v.didOtherWork(o)
 }
 

@@ -107,8 +107,8 @@ func (p *Plan) representative(s *Snapshot) bool {
 		w.Transient.Length == 0 && !p.latencyDrifts(s)
 }
 
-// precise reports whether the confidence intervals are narrow enough. A pooled run of a closed loop needs none. That of an
-// open loop does, because near the capacity a shorter window understates the tail latency on every seed.
+// precise reports whether the confidence intervals are narrow enough. Pooled seeds make up for the noise of a closed
+// loop. They cannot for an open one, because near the capacity a short window understates the tail latency on every seed.
 func (p *Plan) precise(s *Snapshot) bool {
 	if p.OpenLoop {
 		i := s.Window.Latency

@@ -75,7 +75,7 @@ var ignoreRules = []struct {
 		return onlyIf(r.Protocol.InOrder, r.whyLogicNode("executes a transaction only once it has all its locks"))
 	}},
 	{"serve", func(r *run) message.Message {
-		return when(r.result.Unlogged() && r.Settings.Logic == "node", "(replicas execute whole transactions, in an agreed order)")
+		return when(r.replicasExecute(), "(replicas execute whole transactions, in an agreed order)")
 	}},
 	{"serve", func(r *run) message.Message {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "beyond the order of CPU work (no operation waited or aborted)")
@@ -223,7 +223,7 @@ func (r *run) whyNotPipelined() message.Message {
 		return nil
 	case r.Settings.SQL:
 		return message.Text("(SQL statements access one row at a time)")
-	case r.Protocol.InOrder, r.result.Unlogged() && r.Settings.Logic == "node":
+	case r.Protocol.InOrder, r.replicasExecute():
 		return r.whyLogicNode("sends whole transactions")
 	case r.Protocol.OrderMatters:
 		return message.Text("beyond reordering operations (the protocol cannot send them in parallel)")
@@ -284,3 +284,6 @@ func slowsOnlyReplicas(plan fault.Plan) bool {
 		return f.Kind.Name != "slow-disk" || slices.ContainsFunc(f.A, reachesServices)
 	})
 }
+
+// replicasExecute reports whether each replica executes whole transactions, without a leader.
+func (r *run) replicasExecute() bool { return r.result.Unlogged() && r.Settings.Logic == "node" }

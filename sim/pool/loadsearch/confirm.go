@@ -131,6 +131,11 @@ func (c *confirmation) outcome() summary.Limit {
 func (c *confirmation) runOnSeed(load, seed int) (spec.Run, error) {
 	r, err := c.limit.atLoad(c.limit.runs[0].Clone(), load)
 	r.Seed = c.firstSeed + rng.Seed(seed)
+	if r.AddsClients() { // Each run would double them from the start again.
+		for _, atBoundary := range c.limit.boundary().At {
+			r.RaiseClients(max(r.Clients, atBoundary.Settings().Clients))
+		}
+	}
 	// A total grows with the window, so a longer one would change the meaning of its bound.
 	if err != nil || !r.ExtendsRequests() || slices.ContainsFunc(c.until.Metrics(), func(m metric.Metric) bool { return m.Total }) {
 		return r, err

@@ -90,6 +90,17 @@ func TestRunsOfTheConfirmation(t *testing.T) {
 	}
 }
 
+func TestConfirmationKeepsTheClientsOfTheBoundary(t *testing.T) {
+	_, fresh := confirmed(t, "clients 24 add-clients true rate 1000", func(r spec.Run) *result.Result {
+		grown := measured(r.Rate, 1)
+		grown.Spec = fmt.Appendf(nil, `{"clients":%d}`, int(r.Rate)/10)
+		return grown
+	})
+	if len(fresh) != confirmingSeeds || slices.ContainsFunc(fresh, func(r spec.Run) bool { return r.Clients != 100 || r.AddsClients() }) {
+		t.Errorf("want five runs with 100 clients, got %d like %s", len(fresh), fresh[0].Command())
+	}
+}
+
 func TestInterruptedConfirmation(t *testing.T) {
 	l, _ := confirmed(t, "clients 1000", proportional)
 	if l.Outcome().Provisional {
