@@ -3,103 +3,119 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
-// benchmark is one command line.
-type benchmark struct {
-	name       string
-	command    string // the subcommand; "" means run
-	flags      string
-	repeated   bool   // it has a speed target, so it runs -pairs times
-	scaling    bool   // it may take too long, so -timeout applies
-	reference  string // the benchmark that its cost is divided by, if any
-	perMessage bool   // that ratio is of the CPU time per simulated message; it skips the baseline
-	long       bool   // it needs -long
-	noBaseline bool   // the baseline would take too long
-}
+// An access is an interface through which users reach a feature.
+type access string
 
 const (
-	uniform  = "--protocol 2pl --distribution uniform --warmup 100ms "
-	quorum1M = uniform + "--replication quorum --keys 1000000 "
+	viaCommand access = "command"
+	viaLibrary access = "library" // sim.Run, in a program that has not called sim.TuneProcess
+	viaServe   access = "serve"   // a worker process of simulate serve
+	viaSite    access = "site"    // the WebAssembly of the static site, in Node.js
 )
 
-func queue(n int) string {
-	return fmt.Sprintf("--protocol 2pl --replication quorum --workload queue --warmup 0s --keys %d --requests %[1]d", n)
+// growth is the size of a feature's large input, relative to its small one.
+const growth = 10
+
+// feature is one row of the survey.
+type feature struct {
+	name string
+	via  access
+	size int // of the small input
+	// input returns the arguments of a command, the flags of the library's runs, or the request of a page.
+	input func(size int) string
+	// setup is an untimed command that prepares the input, or nil. In both, DIR stands for an empty directory.
+	setup func(size int) string
 }
 
-// sqlQueue takes 1,000 of 1,200 jobs for each unit of scale.
-func sqlQueue(scale int) string {
-	return fmt.Sprintf("--protocol postgres --replication quorum --sql scripts/speed/poll.sql --schema scripts/speed/schema.sql "+
-		"--clients 8 --warmup 0s --scale %d --requests %d", scale, 1000*scale)
+// sized returns an input in which # stands for the size.
+func sized(text string) func(int) string {
+	return func(size int) string { return strings.ReplaceAll(text, "#", strconv.Itoa(size)) }
 }
 
-// hotRow makes all clients wait for one lock. The default length of the run is 40 requests per client.
-func hotRow(clients, shards int) string {
-	return fmt.Sprintf("--protocol 2pl --replication quorum --distribution uniform --keys 1 --ops 1 --rmw 1 --clients %d --shards %d", clients, shards)
-}
-
-// manyClients has enough keys and CPUs that the clients rarely wait for either.
-func manyClients(n int) string {
-	return fmt.Sprintf("%s--replication quorum --keys 100000000 --cpus 4000 --requests 100000 --clients %d", uniform, n)
-}
-
-// system has no warm-up, so that the result counts the messages of the whole run.
-func system(name string) benchmark {
-	b := benchmark{
-		name: name, repeated: true, perMessage: true,
-		flags: "--replication quorum --distribution uniform --keys 1000000 --warmup 0s --extend none --requests 50000 --protocol " + name,
-	}
-	if name != "2pl" {
-		b.reference = "2pl"
-	}
-	return b
-}
-
-var benchmarks = []benchmark{
-	{name: "default", repeated: true},
-	{name: "skew-sweep", flags: "--distribution zipfian --theta 0..1.2:0.3 --seed 1..5", long: true, repeated: true},
-	{name: "regions-sweep", flags: "--protocol spanner,percolator,cockroach,foundationdb --network five-regions --nodes 5 " +
-		"--distribution zipfian --theta 0..0.9:0.3 --seed 1..3", long: true, repeated: true},
-	{name: "load-sweep", flags: "--protocol 2pl,to,occ --distribution uniform --clients 24,100,400,1600", long: true, repeated: true},
-	{name: "default-peaks", flags: "--clients peak", long: true, repeated: true},
-	{name: "peaks", flags: "--protocol 2pl,to,occ,calvin --distribution zipfian --theta 0,0.9 --clients peak", long: true, repeated: true},
-	{name: "tune", command: "tune", flags: "--protocol 2pl,occ --distribution zipfian --subject-to p99<200ms", long: true, repeated: true},
-	{name: "until", flags: "--protocol 2pl --distribution uniform --clients 24 --rate 500 --until p99>50ms", long: true, repeated: true},
-	{name: "rates", flags: "--protocol 2pl,occ --clients 24 --rate 500..3000:500", long: true, repeated: true},
-	{name: "sensitivity", command: "sensitivity", flags: "--protocol 2pl,to --distribution zipfian", long: true, repeated: true},
-	{name: "quorum", flags: quorum1M + "--requests 200000", repeated: true},
-	{name: "raft", flags: uniform + "--requests 100000", repeated: true},
-	{name: "tpcc", flags: "--protocol 2pl --replication quorum --workload tpcc --clients 40 --warmup 100ms --requests 50000", repeated: true},
-	{name: "tpcc-1200", flags: "--protocol 2pl --workload tpcc --workload-param warehouses=1200 --clients 600", repeated: true},
-	{name: "quorum-2M", flags: quorum1M + "--requests 2000000"},
-	{name: "quorum-20M", flags: quorum1M + "--requests 20000000 --max-virtual-time 10h", reference: "quorum-2M", long: true, noBaseline: true},
-	{name: "clients-24", flags: manyClients(24), repeated: true},
-	{name: "clients-24k", flags: manyClients(24_000), repeated: true, reference: "clients-24"},
-	system("2pl"), system("spanner"), system("percolator"), system("cockroach"), system("foundationdb"), system("etcd"),
-	{name: "queue-1k", flags: queue(1000), scaling: true},
-	{name: "queue-10k", flags: queue(10_000), scaling: true, reference: "queue-1k"},
-	{name: "queue-100k", flags: queue(100_000), scaling: true, reference: "queue-10k"},
-	{name: "waiters-200", flags: hotRow(200, 3), scaling: true},
-	{name: "waiters-2k", flags: hotRow(2000, 3), scaling: true, reference: "waiters-200"},
-	{name: "one-shard-200", flags: hotRow(200, 1), scaling: true},
-	{name: "one-shard-2k", flags: hotRow(2000, 1), scaling: true, reference: "one-shard-200"},
-	{name: "sql-1k", flags: sqlQueue(1), scaling: true},
-	{name: "sql-10k", flags: sqlQueue(10), scaling: true, reference: "sql-1k"},
-	{name: "sql-100k", flags: sqlQueue(100), scaling: true, reference: "sql-10k"},
-}
-
-func selectBenchmarks(only *regexp.Regexp, long bool) ([]benchmark, error) {
-	var selected []benchmark
-	var names []string
-	for _, b := range benchmarks {
-		if b.long && !long {
-			continue
+// repeated returns an input that ends with as many parts as its size. In a part, # stands for its number.
+func repeated(start, part string) func(int) string {
+	return func(size int) string {
+		parts := []string{start}
+		for i := range size {
+			parts = append(parts, sized(part)(i+1))
 		}
-		if names = append(names, b.name); only.MatchString(b.name) {
-			selected = append(selected, b)
+		return strings.Join(parts, " ")
+	}
+}
+
+// page returns a call of the web UI with one parameter, through both of its interfaces.
+func page(name string, size int, method, parameter string, value func(int) string) []feature {
+	request := func(size int) string {
+		text, _ := json.Marshal(map[string]any{"method": method, "params": map[string]string{parameter: value(size)}})
+		return string(text)
+	}
+	return []feature{{name, viaServe, size, request, nil}, {name, viaSite, size, request, nil}}
+}
+
+func features() []feature {
+	const (
+		uniform = "--protocol 2pl --distribution uniform "
+		quorum  = "run --replication quorum "
+		hotRow  = quorum + "--distribution uniform --keys 1 --ops 1 --rmw 1 --requests 4000 --warmup 0s --clients # --protocol "
+		sweep   = quorum + "--protocol 2pl,occ --theta 0..0.9:0.3 --requests 500 --seed 1..# --out DIR"
+	)
+	schedule := func(start string) func(int) string { return repeated(start, "r#(x) w#(y) c#") }
+	command := func(name string, size int, args string) feature {
+		return feature{name, viaCommand, size, sized(args), nil}
+	}
+	after := func(setup string, f feature) feature {
+		f.setup = sized(setup)
+		return f
+	}
+	all := []feature{
+		command("default", 1, "run --seed 1..#"),
+		command("raft", 10_000, "run "+uniform+"--requests #"),
+		{"raft", viaLibrary, 10_000, sized(uniform + "--requests #"), nil},
+		command("quorum", 50_000, quorum+uniform+"--keys 1000000 --requests #"),
+		command("clients", 100, "run --protocol 2pl,occ --distribution zipfian --clients #"),
+		command("2pl-waiters", 200, hotRow+"2pl"),
+		command("innodb-waiters", 200, hotRow+"innodb"),
+		command("systems", 2000, quorum+"--protocol spanner,cockroach,foundationdb,calvin,janus --distribution uniform --requests #"),
+		command("faults", 2, "run "+uniform+"--crash leader@1s --duration #s"),
+		command("tpcc", 60, quorum+"--protocol 2pl --workload tpcc --workload-param warehouses=# --clients #"),
+		command("queue", 10_000, quorum+"--protocol 2pl --workload queue --warmup 0s --keys # --requests #"),
+		command("sql", 10, quorum+"--protocol postgres --sql scripts/speed/poll.sql --schema scripts/speed/schema.sql "+
+			"--clients 8 --warmup 0s --scale # --requests #000"),
+		{"phases", viaCommand, 50, repeated(quorum+"--protocol 2pl,occ --theta 0.5 --out DIR", "--phases p#:100ms"), nil},
+		command("rates", 1, "run --protocol 2pl,occ --clients 24 --rate 500..3000:500 --seed 1..#"),
+		command("until", 24, "run "+uniform+"--clients # --rate 500 --until 'p99 > 50ms'"),
+		command("peak", 1, "run "+uniform+"--clients peak --cpus #"),
+		command("tune", 20, "tune --protocol 2pl --distribution zipfian --budget #"),
+		command("sensitivity", 24, "sensitivity --protocol 2pl,to --distribution zipfian --clients #"),
+		command("sweep", 3, sweep),
+		after(sweep, command("report", 3, "report DIR --html DIR/new.html")),
+		after(sweep, command("compare", 3, "compare DIR DIR")),
+		after(sweep, command("verify", 3, "verify DIR")),
+		command("nightly", 2000, "nightly --dir DIR --replication quorum --protocol 2pl,occ --theta 0.5 --requests #"),
+		after(quorum+uniform+"--requests # --history DIR/h.jsonl", command("check", 10_000, "check DIR/h.jsonl")),
+		command("calibrate", 200, "calibrate examples/measured.csv --spec examples/measured.yaml --fit cpu --requests #"),
+		command("explain", 10, "explain --protocol 2pl,occ --ops #"),
+		command("fuzz", 30, "fuzz --runs #"),
+		command("test", 1000, "test ./examples/python/deadlock_detection.py --schedules #"),
+		{"schedule", viaCommand, 5, func(size int) string { return schedule("schedule '")(size) + "'" }, nil},
+	}
+	all = append(all, page("watch", 2000, "watch.run", "link", sized("protocol=2pl&theta=0.9&replication=quorum&requests=#"))...)
+	all = append(all, page("cluster", 4, "cluster.show", "link", sized("view=cluster&protocol=2pl&ops=#"))...)
+	return append(all, page("schedule", 5, "schedule.compare", "text", schedule(""))...)
+}
+
+func selectFeatures(only *regexp.Regexp) (selected []feature, _ error) {
+	var names []string
+	for _, f := range features() {
+		if names = append(names, f.name); only.MatchString(f.name) {
+			selected = append(selected, f)
 		}
 	}
 	if selected == nil {

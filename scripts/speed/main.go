@@ -1,12 +1,10 @@
 //go:build unix
 
-// Command speed compares the CPU time and peak memory of the working tree with those of a
-// baseline commit, for docs/evidence/simulator.md. Run it from the root of a clone:
+// Command speed surveys the CPU time and peak memory of each feature, on a small input and on one ten times as large. It
+// prints the table of docs/evidence/simulator.md. Run it from the root of a clone, with Node.js and Python installed:
 //
-//	go run ./scripts/speed [flags] COMMIT
+//	go run ./scripts/speed [flags] [COMMIT]      also compare with a baseline, which runs alternately
 //	go run -trimpath ./scripts/speed -profile    rewrite the profile for release builds
-//
-// Each side is built as scripts/release builds it: with PGO if it has a profile.
 package main
 
 import (
@@ -20,25 +18,22 @@ import (
 	"time"
 )
 
-// options are the flags of a comparison.
+// options are the flags of a survey.
 type options struct {
 	pairs   int
 	only    string
-	long    bool
-	pgo     bool
 	timeout time.Duration
 }
 
 func main() {
 	var opt options
-	flag.IntVar(&opt.pairs, "pairs", 5, "pairs of alternating runs for each speed target")
-	flag.StringVar(&opt.only, "only", "", "run only the benchmarks whose name matches this `regexp`")
-	flag.BoolVar(&opt.long, "long", false, "also run the sweeps, tune and 20 million requests, which take minutes each")
-	flag.BoolVar(&opt.pgo, "pgo", true, "build with profile-guided optimization")
-	flag.DurationVar(&opt.timeout, "timeout", time.Minute, "stop a run of a scaling benchmark after this time")
+	flag.IntVar(&opt.pairs, "pairs", 1, "runs of each input on each side")
+	flag.StringVar(&opt.only, "only", "", "run only the features whose name matches this `regexp`")
+	flag.DurationVar(&opt.timeout, "timeout", time.Minute, "stop a run after this time")
+	library := flag.String("library", "", "only execute the runs of these `flags`, for the survey to measure")
 	profile := flag.Bool("profile", false, "rewrite "+releaseProfile+" instead of comparing")
 	flag.Usage = func() {
-		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./scripts/speed [flags] BASELINE-COMMIT")
+		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./scripts/speed [flags] [BASELINE-COMMIT]")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -46,12 +41,14 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	var err error
 	switch {
+	case *library != "":
+		err = execute(ctx, *library)
 	case *profile && flag.NArg() == 0:
 		err = writeProfile(ctx)
-	case !*profile && flag.NArg() == 1:
-		err = compare(ctx, flag.Arg(0), opt)
+	case !*profile && flag.NArg() <= 1:
+		err = survey(ctx, flag.Arg(0), opt)
 	default:
-		err = errors.New("want one baseline commit, or -profile; see -help")
+		err = errors.New("want at most one baseline commit, or -profile; see -help")
 	}
 	stop()
 	if err != nil {
@@ -60,8 +57,8 @@ func main() {
 	}
 }
 
-// compare builds both sides, and prints each benchmark's row as it finishes.
-func compare(ctx context.Context, commit string, opt options) error {
+// survey builds the programs, and prints each feature's row as it finishes.
+func survey(ctx context.Context, commit string, opt options) error {
 	if opt.pairs < 1 {
 		return fmt.Errorf("pairs: %d is not allowed: want at least 1", opt.pairs)
 	}
@@ -69,7 +66,7 @@ func compare(ctx context.Context, commit string, opt options) error {
 	if err != nil {
 		return fmt.Errorf("only: %w", err)
 	}
-	selected, err := selectBenchmarks(only, opt.long)
+	selected, err := selectFeatures(only)
 	if err != nil {
 		return err
 	}
@@ -78,20 +75,17 @@ func compare(ctx context.Context, commit string, opt options) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	programs, err := buildBoth(ctx, commit, dir, opt.pgo)
+	builds, err := buildSides(ctx, commit, dir, selected)
 	if err != nil {
 		return err
 	}
-	fmt.Print(header(commit))
-	var rows []row
-	for _, b := range selected {
-		r, err := measure(ctx, programs, b, opt)
+	fmt.Println(header)
+	for _, f := range selected {
+		r, err := measure(ctx, builds, f, opt)
 		if err != nil {
-			return fmt.Errorf("%s: %w", b.name, err)
+			return fmt.Errorf("%s: %w", f.name, err)
 		}
 		fmt.Println(r)
-		rows = append(rows, r)
 	}
-	fmt.Print(relativeCosts(rows))
 	return nil
 }

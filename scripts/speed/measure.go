@@ -4,99 +4,116 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
+	"os"
 	"os/exec"
 	"runtime"
 	"strings"
 	"syscall"
 	"time"
+
+	"interleave/internal/base/shell"
 )
 
 // sample is the cost of one run.
 type sample struct {
-	cpu       time.Duration // user and system
-	peakBytes int64         // resident set size
-	messages  uint64        // simulated, in the measurement window
+	cpu       time.Duration // user and system, including those of child processes
+	peakBytes int64         // resident set size of the largest process
 	timedOut  bool
-	failed    bool // its verdict is not ok, as when it reached the bound on virtual time
+	failed    bool // The program has no such feature.
 }
 
-// complete reports whether the run did all its work.
-func (s sample) complete() bool { return !s.timedOut && !s.failed }
-
-// measure runs a benchmark on both sides alternately.
-func measure(ctx context.Context, programs [sides]string, b benchmark, opt options) (row, error) {
-	r, pairs, timeout := row{benchmark: b}, 1, time.Duration(0)
-	if b.repeated {
-		pairs = opt.pairs
-	}
-	if b.scaling {
-		timeout = opt.timeout
-	}
-	for pair := range pairs {
-		for turn := range sides {
-			side := (pair + turn) % sides // neither side always runs first
-			if side == baseline && (b.noBaseline || b.perMessage) {
-				continue
+// measure runs both inputs of a feature on the builds, alternately.
+func measure(ctx context.Context, builds []build, f feature, opt options) (row, error) {
+	r := row{feature: f}
+	for input, size := range [inputs]int{f.size, growth * f.size} {
+		for pair := range opt.pairs {
+			for turn := range builds {
+				side := (pair + turn) % len(builds) // neither side always runs first
+				s, err := builds[side].run(ctx, f, size, opt.timeout)
+				if err != nil && (side == current || ctx.Err() != nil) {
+					return r, err
+				}
+				s.failed = err != nil
+				r.samples[side][input] = append(r.samples[side][input], s)
 			}
-			s, err := runOnce(ctx, programs[side], b, timeout)
-			if err != nil {
-				return r, err
-			}
-			r.samples[side] = append(r.samples[side], s)
 		}
 	}
 	return r, nil
 }
 
-// runOnce runs a simulation in one process. A timeout of 0 is unlimited.
-func runOnce(ctx context.Context, program string, b benchmark, timeout time.Duration) (sample, error) {
-	limited := ctx
-	if timeout > 0 {
-		var cancel context.CancelFunc
-		limited, cancel = context.WithTimeout(ctx, timeout)
-		defer cancel()
+// run measures a feature once.
+func (b build) run(ctx context.Context, f feature, size int, timeout time.Duration) (sample, error) {
+	dir, err := os.MkdirTemp(b.dir, "data")
+	if err != nil {
+		return sample{}, err
 	}
-	args := cmp.Or(b.command, "run") + " --jobs 1 --format json " + b.flags
-	c := exec.CommandContext(limited, program, strings.Fields(args)...)
-	var stdout, stderr bytes.Buffer
-	c.Stdout, c.Stderr = &stdout, &stderr
-	err := c.Run()
-	if ctx.Err() != nil {
-		return sample{}, context.Cause(ctx)
+	defer os.RemoveAll(dir)
+	words := func(input func(int) string) []string {
+		return shell.Split(strings.ReplaceAll(input(size), "DIR", shell.Quote(dir)))
 	}
+	if f.setup != nil {
+		if err := command(ctx, ".", nil, b.program(), words(f.setup)...); err != nil {
+			return sample{}, err
+		}
+	}
+	limited, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	c, await := exec.CommandContext(limited, b.program()), (*exec.Cmd).Run
+	switch f.via {
+	case viaCommand:
+		c.Args = append(c.Args, words(f.input)...)
+	case viaLibrary:
+		c = exec.CommandContext(limited, b.library, "-library", f.input(size))
+	case viaServe:
+		c.Args, await = append(c.Args, "worker", "--web"), awaitResponse(f.input(size))
+	case viaSite:
+		c, await = exec.CommandContext(limited, "node", "scripts/speed/site.cjs", b.connector, b.module(), f.input(size)), awaitResponse("")
+	}
+	var stderr bytes.Buffer
+	c.Stderr, c.Cancel = &stderr, func() error { return c.Process.Signal(os.Interrupt) } // It then waits for its workers.
+	err = await(c)
 	state := c.ProcessState
-	if state == nil || err != nil && limited.Err() == nil && state.ExitCode() != 1 {
-		return sample{}, fmt.Errorf("simulate %s: %w\n%s", args, err, &stderr)
+	if ctx.Err() != nil || state == nil || err != nil && limited.Err() == nil {
+		return sample{}, fmt.Errorf("%s: %w\n%s", f.input(size), errors.Join(err, ctx.Err()), &stderr)
 	}
-	s := sample{cpu: state.UserTime() + state.SystemTime(), timedOut: err != nil && limited.Err() != nil, failed: state.ExitCode() == 1}
+	s := sample{cpu: state.UserTime() + state.SystemTime(), timedOut: limited.Err() != nil}
 	if usage, ok := state.SysUsage().(*syscall.Rusage); ok {
 		if s.peakBytes = int64(usage.Maxrss); runtime.GOOS != "darwin" {
 			s.peakBytes *= 1024
 		}
 	}
-	if s.complete() && b.perMessage {
-		s.messages, err = countMessages(stdout.Bytes())
-		return s, err
-	}
 	return s, nil
 }
 
-// countMessages returns the number of messages in a result.
-func countMessages(result []byte) (n uint64, err error) {
-	var decoded struct {
-		Runs []struct {
-			Resources struct {
-				Messages uint64 `json:"message_count"`
-			}
+// awaitResponse returns a function that runs a worker of the web UI until it has answered a request.
+func awaitResponse(request string) func(*exec.Cmd) error {
+	return func(c *exec.Cmd) error {
+		in, errIn := c.StdinPipe()
+		out, errOut := c.StdoutPipe()
+		if err := errors.Join(errIn, errOut, c.Start()); err != nil {
+			return err
+		}
+		err := errors.Join(json.NewEncoder(in).Encode(request), readResponse(out))
+		return errors.Join(err, in.Close(), c.Wait())
+	}
+}
+
+// readResponse returns the error in a worker's first response.
+func readResponse(from io.Reader) error {
+	var message struct{ Kind, JSON string }
+	for decoder := json.NewDecoder(from); message.Kind != "response"; {
+		if err := decoder.Decode(&message); err != nil {
+			return err
 		}
 	}
-	err = json.Unmarshal(result, &decoded)
-	for _, r := range decoded.Runs {
-		n += r.Resources.Messages
+	var response struct{ Error string }
+	if err := json.Unmarshal([]byte(message.JSON), &response); err != nil || response.Error == "" {
+		return err
 	}
-	return n, err
+	return errors.New(response.Error)
 }

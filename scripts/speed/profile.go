@@ -27,27 +27,28 @@ var profiledFlags = []string{
 }
 
 func writeProfile(ctx context.Context) error {
-	var runs []spec.Run
-	for _, flags := range profiledFlags {
-		expanded, err := expand(flags + " --warmup 100ms")
-		if err != nil {
-			return err
-		}
-		runs = append(runs, expanded...)
-	}
 	sim.TuneProcess() // the profile is for the command
 	var profile bytes.Buffer
 	if err := pprof.StartCPUProfile(&profile); err != nil {
 		return err
 	}
 	defer pprof.StopCPUProfile()
-	for _, run := range runs {
-		if _, err := sim.Run(ctx, run, sim.Options{}); err != nil {
+	for _, flags := range profiledFlags {
+		if err := execute(ctx, flags+" --warmup 100ms"); err != nil {
 			return err
 		}
 	}
 	pprof.StopCPUProfile()
 	return atomicfile.Write(releaseProfile, atomicfile.OwnPart, profile.String())
+}
+
+// execute executes the runs of a command line through the library.
+func execute(ctx context.Context, flags string) error {
+	runs, err := expand(flags)
+	for i := 0; i < len(runs) && err == nil; i++ {
+		_, err = sim.Run(ctx, runs[i], sim.Options{})
+	}
+	return err
 }
 
 // expand returns the runs of a command line in which every flag has a value.

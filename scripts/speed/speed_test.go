@@ -16,47 +16,29 @@ func samples(megabytes int64, seconds ...int) []sample {
 	return all
 }
 
-func TestTable(t *testing.T) {
-	rows := []row{
-		{benchmark{name: "small"}, [sides][]sample{samples(100, 6, 8, 3), samples(25, 2, 4, 2)}},
-		{benchmark{name: "large", reference: "small"}, [sides][]sample{{{cpu: time.Minute, timedOut: true}}, samples(50, 22)}},
-		{benchmark{name: "broken"}, [sides][]sample{nil, {{cpu: time.Second, failed: true}}}},
-		{benchmark{name: "2pl", perMessage: true}, [sides][]sample{nil, {{cpu: time.Second, peakBytes: 1e7, messages: 100}}}},
-		{benchmark{name: "chatty", reference: "2pl", perMessage: true}, [sides][]sample{nil, {{cpu: 6 * time.Second, peakBytes: 2e7, messages: 400}}}},
-	}
-	got := header("v1")
-	for _, r := range rows {
-		got += r.String() + "\n"
-	}
-	got += relativeCosts(rows)
-	const want = `
-                              v1       working tree            ratio
-benchmark           CPU     peak       CPU     peak    speed    peak  range
-small            6.00 s   100 MB    2.00 s    25 MB    2.00×   0.25×  1.50–3.00
-large            > 60 s            22.00 s    50 MB
-broken          not run             failed
-2pl             not run             1.00 s    10 MB
-chatty          not run             6.00 s    20 MB
-
-cost relative to another benchmark
-large                                11.0×    2.00×  of small
-chatty                                1.5×    2.00×  of 2pl, per message
-`
-	if "\n"+got != want {
-		t.Errorf("got\n%swant%s", got, want)
+func TestRows(t *testing.T) {
+	own := [inputs][]sample{samples(25, 2, 4, 2), samples(50, 22, 40, 24)}
+	for want, all := range map[string][sides][inputs][]sample{
+		"2.00 s | 24.00 s | 11.0× | 2.0× | 0.50×, 1.00× |": {own, {samples(1, 6, 8, 3), own[large]}},
+		"2.00 s | 24.00 s | 11.0× | 2.0× |  |":             {own},
+		"2.00 s | > 60 s | – | – | 1.00×, – |":             {{samples(1, 2), {{cpu: time.Minute, timedOut: true}}}, {samples(1, 2), samples(1, 3)}},
+	} {
+		if got := (row{feature{name: "run", via: viaSite, size: 5}, all}).String(); got != "| `run` | site | 5 | "+want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
 
-// The benchmarks and the profile use settings that still exist.
-func TestSettingsAreValid(t *testing.T) {
-	t.Chdir("../..")
-	all := profiledFlags
-	for _, b := range benchmarks {
-		settings, _, _ := strings.Cut(b.flags, " --subject-to") // a flag of tune
-		settings, _, _ = strings.Cut(settings, " --until")
-		all = append(all, settings)
+func TestErrorOfAPageIsNoMeasurement(t *testing.T) {
+	err := readResponse(strings.NewReader(`{"kind":"ready"} {"kind":"response","json":"{\"error\":\"no such link\"}"}`))
+	if err == nil || err.Error() != "no such link" {
+		t.Errorf("got %v, want the page's error", err)
 	}
-	for _, flags := range all {
+}
+
+// The profile uses settings that still exist.
+func TestSettingsAreValid(t *testing.T) {
+	for _, flags := range profiledFlags {
 		if runs, err := expand(flags); err != nil || len(runs) == 0 {
 			t.Errorf("%s: %d runs, %v", flags, len(runs), err)
 		}
