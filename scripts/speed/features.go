@@ -39,14 +39,14 @@ func sized(text string) func(int) string {
 	return func(size int) string { return strings.ReplaceAll(text, "#", strconv.Itoa(size)) }
 }
 
-// repeated returns an input that ends with as many parts as its size. In a part, # stands for its number.
-func repeated(start, part string) func(int) string {
+// repeated returns an input in which # stands for as many parts as its size. In a part, # stands for its number.
+func repeated(text, part, separator string) func(int) string {
 	return func(size int) string {
-		parts := []string{start}
+		var parts []string
 		for i := range size {
 			parts = append(parts, sized(part)(i+1))
 		}
-		return strings.Join(parts, " ")
+		return strings.ReplaceAll(text, "#", strings.Join(parts, separator))
 	}
 }
 
@@ -66,7 +66,7 @@ func features() []feature {
 		hotRow  = quorum + "--distribution uniform --keys 1 --ops 1 --rmw 1 --requests 4000 --warmup 0s --clients # --protocol "
 		sweep   = quorum + "--protocol 2pl,occ --theta 0..0.9:0.3 --requests 500 --seed 1..# --out DIR"
 	)
-	schedule := func(start string) func(int) string { return repeated(start, "r#(x) w#(y) c#") }
+	schedule := func(text string) func(int) string { return repeated(text, "r#(x) w#(y) c#", " ") }
 	command := func(name string, size int, args string) feature {
 		return feature{name, viaCommand, size, sized(args), nil}
 	}
@@ -83,12 +83,12 @@ func features() []feature {
 		command("2pl-waiters", 200, hotRow+"2pl"),
 		command("innodb-waiters", 200, hotRow+"innodb"),
 		command("systems", 2000, quorum+"--protocol spanner,cockroach,foundationdb,calvin,janus --distribution uniform --requests #"),
-		command("faults", 2, "run "+uniform+"--crash leader@1s --duration #s"),
+		command("faults", 2, "run "+uniform+"--crash n1@1s --duration #s"),
 		command("tpcc", 60, quorum+"--protocol 2pl --workload tpcc --workload-param warehouses=# --clients #"),
 		command("queue", 10_000, quorum+"--protocol 2pl --workload queue --warmup 0s --keys # --requests #"),
 		command("sql", 10, quorum+"--protocol postgres --sql scripts/speed/poll.sql --schema scripts/speed/schema.sql "+
 			"--clients 8 --warmup 0s --scale # --requests #000"),
-		{"phases", viaCommand, 50, repeated(quorum+"--protocol 2pl,occ --theta 0.5 --out DIR", "--phases p#:100ms"), nil},
+		{"phases", viaCommand, 50, repeated(quorum+"--protocol 2pl,occ --theta 0.5 --out DIR --phases '#'", "p#:100ms", ";"), nil},
 		command("rates", 1, "run --protocol 2pl,occ --clients 24 --rate 500..3000:500 --seed 1..#"),
 		command("until", 24, "run "+uniform+"--clients # --rate 500 --until 'p99 > 50ms'"),
 		command("peak", 1, "run "+uniform+"--clients peak --cpus #"),
@@ -104,11 +104,11 @@ func features() []feature {
 		command("explain", 10, "explain --protocol 2pl,occ --ops #"),
 		command("fuzz", 30, "fuzz --runs #"),
 		command("test", 1000, "test ./examples/python/deadlock_detection.py --schedules #"),
-		{"schedule", viaCommand, 5, func(size int) string { return schedule("schedule '")(size) + "'" }, nil},
+		{"schedule", viaCommand, 5, schedule("schedule '#'"), nil},
 	}
 	all = append(all, page("watch", 2000, "watch.run", "link", sized("protocol=2pl&theta=0.9&replication=quorum&requests=#"))...)
 	all = append(all, page("cluster", 4, "cluster.show", "link", sized("view=cluster&protocol=2pl&ops=#"))...)
-	return append(all, page("schedule", 5, "schedule.compare", "text", schedule(""))...)
+	return append(all, page("schedule", 5, "schedule.compare", "text", schedule("#"))...)
 }
 
 func selectFeatures(only *regexp.Regexp) (selected []feature, _ error) {

@@ -81,11 +81,11 @@ func survey(ctx context.Context, commit string, opt options) error {
 	}
 	fmt.Println(header)
 	for _, f := range selected {
-		r, err := measure(ctx, builds, f, opt)
-		if err != nil {
-			return fmt.Errorf("%s: %w", f.name, err)
+		if r, failure := measure(ctx, builds, f, opt); failure == nil {
+			fmt.Println(r)
+		} else if err = errors.Join(err, fmt.Errorf("%s: %w", f.name, failure)); ctx.Err() != nil {
+			break
 		}
-		fmt.Println(r)
 	}
-	return nil
+	return err
 }
