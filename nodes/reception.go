@@ -68,8 +68,8 @@ func (t *transport) submitMessage(hw *hardware.Server, f *seriesFilter, m *wire.
 		return start, done, false
 	}
 	m.Unreceived = false
-	hw.ChargeReception(hardware.Transactions, start)
-	return start, done, true
+	delay := hw.ChargeReception(hardware.Transactions, start)
+	return start.Add(delay), done.Add(delay), true
 }
 
 // receiveInline charges for the reception of a message that the node handles without queueing it.

@@ -65,7 +65,7 @@ func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.
 			return next, err
 		case best != nil && !improves(next, best):
 			return best, nil
-		case !mayGrow || !mayLackClients(next):
+		case !mayGrow || !mayLackClients(next, s.CPUWakeup > 0):
 			return next, nil
 		}
 		best = next
@@ -80,7 +80,7 @@ func canDouble(s spec.Run, clients int) bool {
 }
 
 // mayLackClients reports whether arrivals waited for a client, and nothing else is known to have held them up.
-func mayLackClients(r *reports.Result) bool {
+func mayLackClients(r *reports.Result, sharesWakeups bool) bool {
 	waits := func(k result.Class) bool { return k.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait }
 	waitsInPhase := func(p result.Phase) bool { return waits(p.Class) }
 	// With very many clients, a run can end before any request that has queued is served.
@@ -98,17 +98,20 @@ func mayLackClients(r *reports.Result) bool {
 	// limit, more clients still raise the throughput that the run reports.
 	const farFromLimit, atLimit = 0.5, 0.95
 	p := pressure(r)
+	if !sharesWakeups { // Otherwise, even a busy CPU serves more requests if more are waiting.
+		p = max(p, runset.HighestUtilization(r))
+	}
 	overloaded := !steady.Of(r).Sustained() && float64(throughputNoise*steady.CompletionRate(r)) < float64(p*r.Settings().Rate)
 	return p < farFromLimit || p < atLimit && !overloaded
 }
 
 // pressure returns the highest of the shares that grow at least in proportion to throughput, and that cannot exceed 1: the
-// utilizations of the stations and of the admission limit, the abort ratio, and the share of time that attempts are blocked.
+// utilization of the admission limit, the abort ratio, and the share of time that attempts are blocked.
 func pressure(r *reports.Result) float64 {
 	backoff := r.Breakdown.Share(wire.PartBackoff)
 	running := 1 - r.Breakdown.Share(wire.PartAdmission) - backoff
 	blocked := runset.ConflictShare(r) - backoff - r.Breakdown.Share(wire.PartLostAttempts)
-	p := max(runset.HighestUtilization(r), r.AbortRatio, blocked/running)
+	p := max(r.AbortRatio, blocked/running)
 	if mpl := r.Settings().MPL; mpl > 0 { // by Little's law
 		p = max(p, r.Throughput*running*float64(r.Latency.MeanNS)/1e9/float64(mpl))
 	}

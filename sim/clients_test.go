@@ -21,6 +21,7 @@ func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
 		{"distribution=uniform rate=2800 duration=1s", true, true},
 		{"distribution=uniform rate=400 network=20ms duration=5s", true, true},
 		{"distribution=uniform rate=1000 fault=surge=4:clients@500ms+500ms duration=1500ms", true, true},
+		{"distribution=uniform rate=20000 duration=300ms read=1 ops=1 cpus=1 cpu-wakeup=1ms", true, true}, // The CPUs are always busy.
 		{"distribution=uniform rate=2800 duration=1s clients=24", false, false},
 		{"distribution=uniform rate=2800 duration=1s version=0.11.0", false, false},
 		{"distribution=uniform rate=500 duration=1s", false, true},

@@ -106,6 +106,7 @@ func TestBottleneckNamesTheMainCost(t *testing.T) {
 		{"protocol=calvin cpus=1 cpu-sequence=500us cpu-schedule=1ms", note.CPUSaturated, "cpu-schedule"},
 		{"protocol=si cpus=0 timestamps=oracle cpu-message=200us", note.OracleSaturated, "cpu-message"},
 		{"protocol=foundationdb cpus=0 cpu-message=200us", note.ServiceSaturated, "cpu-message"},
+		{"protocol=2pl cpus=1 cpu-wakeup=200us", note.CPUSaturated, "cpu-wakeup"},
 	} {
 		r := runOne(t, specOf(t, strings.Fields(busy+c.settings)...)[0])
 		if n, _ := note.Find(r.NoteDetails, c.kind); n.Args.Setting != c.want {

@@ -58,19 +58,22 @@ func (s *Server) ReceptionTime() time.Duration {
 	return s.costs.Message + s.costs.Wakeup
 }
 
-// ChargeReception records that a message has been queued for its ReceptionTime, which begins at start.
-func (s *Server) ChargeReception(t Traffic, start event.Time) {
+// ChargeReception records that a message has been queued for its ReceptionTime, which begins at start. It returns how much
+// later the message is received, because the wake-up that it shares is still running on another CPU.
+func (s *Server) ChargeReception(t Traffic, start event.Time) (delay time.Duration) {
 	s.Work.addMessage(t, s.ReceptionTime())
 	if s.loop.Now() >= s.wakesAt {
 		s.wakesAt = start
+		return 0
 	}
+	return max(0, s.wakesAt.Add(s.costs.Wakeup).Sub(start))
 }
 
-// Receive queues a message for the CPU, and returns when the CPU begins and ends to receive it.
+// Receive queues a message for the CPU, and returns when its reception begins and ends.
 func (s *Server) Receive(t Traffic) (start, done event.Time) {
 	start, done = s.CPU.Submit(s.ReceptionTime())
-	s.ChargeReception(t, start)
-	return start, done
+	delay := s.ChargeReception(t, start)
+	return start.Add(delay), done.Add(delay)
 }
 
 // ReceiveInline is Receive for a message that is handled at once. What the current event sends waits for the CPU instead.

@@ -35,17 +35,19 @@ func TestAddCoversEveryField(t *testing.T) {
 	}
 }
 
+// A message that finds an idle CPU wakes the server at once. The next must wait for a CPU, and the last joins it.
 func TestWaitingMessagesShareAWakeup(t *testing.T) {
-	var s Server
-	loop := event.New()
-	s.Init(loop, 1, 0, station.NewCPU(loop, 1), station.DiskConfig{}, PageConfig{}, MessageCosts{Message: 1, Wakeup: 10})
-	// The first message finds the CPU idle, and wakes the server at once. The second must wait, and the third joins it.
-	for i, want := range []event.Time{11, 22, 23} {
-		if _, done := s.Receive(Transactions); done != want {
-			t.Errorf("message %d is received at %d, want %d", i+1, done, want)
+	for cpus, received := range map[int][]event.Time{1: {11, 22, 23}, 2: {11, 11, 22, 22}} {
+		var s Server
+		loop := event.New()
+		s.Init(loop, 1, 0, station.NewCPU(loop, cpus), station.DiskConfig{}, PageConfig{}, MessageCosts{Message: 1, Wakeup: 10})
+		for i, want := range received {
+			if _, done := s.Receive(Transactions); done != want {
+				t.Errorf("%d CPUs: message %d is received at %d, want %d", cpus, i+1, done, want)
+			}
 		}
-	}
-	if s.Work.MessageCPU != 23 {
-		t.Errorf("the messages were charged %v, want 23ns", s.Work.MessageCPU)
+		if want := time.Duration(11*len(received) - 10); s.Work.MessageCPU != want {
+			t.Errorf("%d CPUs: the messages were charged %v, want %v", cpus, s.Work.MessageCPU, want)
+		}
 	}
 }

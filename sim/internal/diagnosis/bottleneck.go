@@ -30,7 +30,7 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	logBusy := r.saturated(result.StationLogDisk)
 	add(node.Utilization() >= note.Saturated, r.saturatedCPUs(&node))
 	add(service.Utilization() >= note.Saturated,
-		note.ServiceSaturated.With(note.Args{Subject: service.Service, Setting: cmp.Or(service.mainCost(), service.mainServiceCost())}))
+		note.ServiceSaturated.With(note.Args{Subject: service.Service, Setting: cmp.Or(r.mainCost(&service), service.mainServiceCost())}))
 	add(thread.Utilization() >= note.Saturated, thread.saturatedNote())
 	// A serial disk transfers nothing for the rest of each sync, whereas a parallel one can transfer all the time.
 	transferLimit := 0.5
@@ -42,7 +42,7 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	// disk.
 	add(r.saturated(result.StationDataDisk) && r.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
 	add(r.Load.Link >= note.Saturated, note.LinkSaturated.Note())
-	add(r.saturated(result.StationOracle), note.OracleSaturated.With(note.Args{Setting: oracle.mainCost()}))
+	add(r.saturated(result.StationOracle), note.OracleSaturated.With(note.Args{Setting: r.mainCost(&oracle)}))
 	add(r.Load.Latch >= note.Saturated, note.LatchSaturated.Note())
 	if notes != nil {
 		// A saturated resource would also cause the waits that are tested below, so skip those tests.

@@ -52,11 +52,15 @@ func (m *Machine) checkTime() time.Duration {
 
 // mainCost returns the setting that accounts for more of the CPU time than anything else. It is "" if that is the time
 // of operations, commits or checks, which are not measured separately.
-func (m *Machine) mainCost() (main string) {
+func (r *run) mainCost(m *Machine) (main string) {
 	w := &m.Work
 	messages := w.MessageCPU + w.ReplicationCPU
-	settings := []string{"cpu-message", "cpu-apply", "cpu-row", "cpu-log"}
-	times := map[string]time.Duration{"cpu-message": messages, "cpu-apply": w.ApplyCPU, "cpu-row": w.ScanCPU, "cpu-log": w.LogCPU}
+	ofMessages := "cpu-message"
+	if r.Settings.CPUWakeup > r.Settings.CPUMessage {
+		ofMessages = "cpu-wakeup"
+	}
+	settings := []string{ofMessages, "cpu-apply", "cpu-row", "cpu-log"}
+	times := map[string]time.Duration{ofMessages: messages, "cpu-apply": w.ApplyCPU, "cpu-row": w.ScanCPU, "cpu-log": w.LogCPU}
 	for _, t := range m.Threads {
 		settings = append(settings, string(t.Stage.Cost))
 		times[string(t.Stage.Cost)] += t.FixedTime
@@ -72,7 +76,7 @@ func (m *Machine) mainCost() (main string) {
 
 // saturatedCPUs returns the note on the CPUs of a node or a group.
 func (r *run) saturatedCPUs(m *Machine) note.Note {
-	args := note.Args{Setting: cmp.Or(m.mainCost(), r.mainCPUCost())}
+	args := note.Args{Setting: cmp.Or(r.mainCost(m), r.mainCPUCost())}
 	switch g := m.Group; {
 	case g.IsEveryone(r.Settings.Machines):
 		args.Subject = "the nodes and clients"
