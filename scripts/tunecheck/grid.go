@@ -10,6 +10,7 @@ import (
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/render/overview"
+	"interleave/sim/spec"
 )
 
 // stage is a set of runs, whose seeds neither a search nor another stage uses.
@@ -27,9 +28,13 @@ var (
 // shortlist is the number of a grid's points that take part in its selection.
 const shortlist = 5
 
-// run returns the results of a configuration. Their warm-up is automatic.
-func (s stage) run(settings []string) (results []*reports.Result) {
-	for _, r := range must(specOf(slices.Concat(settings, []string{"seed=" + s.seeds, "requests=" + strconv.Itoa(s.requests)})...).Expand()) {
+// run returns the results of a configuration, under any changes. Their warm-up is automatic.
+func (s stage) run(settings []string, changes ...spec.Change) (results []*reports.Result) {
+	given := specOf(slices.Concat(settings, []string{"seed=" + s.seeds, "requests=" + strconv.Itoa(s.requests)})...)
+	for _, r := range must(given.Expand()) {
+		if changes != nil {
+			r = must(given.Vary(&r, changes...))
+		}
 		results = append(results, simulate(r))
 	}
 	return results

@@ -1,11 +1,12 @@
 // Command tunecheck measures the quality of the searches, for docs/evidence/simulator.md.
 //
-//	go run ./scripts/tunecheck tuning SEED   tune against a grid
-//	go run ./scripts/tunecheck peaks SEED    --clients peak against a grid
-//	go run ./scripts/tunecheck limits SEED   the load of --until against long runs
-//	go run ./scripts/tunecheck null          false claims of tune where no setting has an effect
+//	go run ./scripts/tunecheck tuning SEED        tune against a grid
+//	go run ./scripts/tunecheck peaks SEED         --clients peak against a grid
+//	go run ./scripts/tunecheck limits SEED        the load of --until against long runs
+//	go run ./scripts/tunecheck sensitivity SEED   the findings of sensitivity against long runs
+//	go run ./scripts/tunecheck null               false claims of tune where no setting has an effect
 //
-// The first three draw ten configurations from SEED, and print the CSV file of the same name. Each takes five to ten
+// The first four draw ten configurations from SEED, and print the CSV file of the same name. Each takes five to twenty
 // CPU minutes. After a change to a search, use a new seed.
 //
 // The null check tunes the retry settings of a read-only workload, once with common seeds and twice with
@@ -35,9 +36,10 @@ var checks = map[string]struct {
 	header string
 	row    func(drawer) []string
 }{
-	"tuning": {tuningHeader, checkTuning},
-	"peaks":  {peakHeader, checkPeak},
-	"limits": {limitHeader, checkLimit},
+	"tuning":      {tuningHeader, checkTuning},
+	"peaks":       {peakHeader, checkPeak},
+	"limits":      {limitHeader, checkLimit},
+	"sensitivity": {sensitivityHeader, checkSensitivity},
 }
 
 func main() {
@@ -54,7 +56,7 @@ func main() {
 			must(0, out.WriteAll([][]string{check.row(d)}))
 		}
 	default:
-		fmt.Fprintln(os.Stderr, "usage: tunecheck tuning|peaks|limits SEED, or tunecheck null")
+		fmt.Fprintln(os.Stderr, "usage: tunecheck tuning|peaks|limits|sensitivity SEED, or tunecheck null")
 		os.Exit(2)
 	}
 }
@@ -95,11 +97,15 @@ func simulateAll(runs []spec.Run, _ int) (results []*reports.Result, _ error) {
 // search tunes one protocol, executing each run with engine.
 func search(s *spec.Spec, o tune.Options, engine func(spec.Run) *reports.Result) *tunereport.Best {
 	plan := must(tune.New(s, must(tune.Expand(s)), o))
-	return &must(plan.Run(func(_ string, jobs []pool.Job) ([]*reports.Result, error) {
-		var results []*reports.Result
+	return &must(plan.Run(executingWith(engine))).Best[0]
+}
+
+// executingWith returns an executor of the jobs of a search.
+func executingWith(engine func(spec.Run) *reports.Result) func(string, []pool.Job) ([]*reports.Result, error) {
+	return func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
 		for _, job := range jobs {
 			results = append(results, engine(job.Spec))
 		}
 		return results, nil
-	})).Best[0]
+	}
 }
