@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	_ "embed"
@@ -23,7 +22,23 @@ const (
 
 	// The study tiga has 1/tigaScale of the load of tigaProxies proxies.
 	tigaScale, tigaProxies = 20, 8
+
+	// tigaTPCC is the testbed of that study at full scale, with its CPU times scaled back. Fewer districts would change the
+	// contention. A proxy has at most as many open requests as it sends in a second.
+	tigaTPCC = "--workload tpcc --pipeline --workload-param variant=janus --workload-param warehouses=6 " +
+		"--workload-param transactions=new-order=44,payment=44,order-status=4,delivery=4,stock-level=4 " +
+		"--network rtt:carolina=0.2/121/117/201;finland=121/0.2/216/280;brazil=117/216/0.2/302;hong-kong=201/280/302/0.2 " +
+		"--nodes 24 --shards 6 --replicas 3 --leaders carolina --replication quorum " +
+		"--cpus 1 --cpu-op exp:1.5us --cpu-commit exp:3us --cpu-check 450ns --cpu-step 15ns --cpu-message 750ns " +
+		"--retry immediate --max-attempts 21 --warmup 0s --duration 30s --rate %[1]g --clients %[1]g --max-open %[1]g --protocol %[2]s"
 )
+
+// tigaProtocols has the flags of the protocols that differ from their namesakes. The testbed's Paxos log is in memory.
+var tigaProtocols = map[string]string{
+	"2pl":   "2pl-woundwait --fsync 0s --log-writes async --rpcs-in-flight 0",
+	"occ":   "occ --fsync 0s --log-writes async --rpcs-in-flight 0",
+	"tapir": "tapir --param votes=unanimous",
+}
 
 //go:embed measured/tiga.csv
 var tigaTable string
@@ -66,7 +81,7 @@ func runLeaderless() error {
 			return fmt.Errorf("tiga.csv: %v: %w", row, err)
 		}
 		for _, x := range c.predicted {
-			rows[i+1] = append(rows[i+1], strconv.FormatFloat(x, 'f', 1, 64))
+			rows[i+1] = append(rows[i+1], strconv.FormatFloat(x, 'f', 2, 64))
 		}
 		fmt.Println(rows[i+1])
 	}
@@ -77,15 +92,42 @@ func runLeaderless() error {
 	return cmp.Or(os.WriteFile(leaderlessCellsFile, []byte(table), 0o666), leaderlessPart.write(leaderlessTable(cells)))
 }
 
-var tracedRequest = regexp.MustCompile(`(?m)^request .* attempts (\d+) .* begin (\d+) end (\d+)$`)
+var tracedRequest = regexp.MustCompile(`^request .* attempts (\d+) .* begin (\d+) end (\d+)`)
+
+// requestTrace keeps the fields of the requests in a trace, whose other lines can take gigabytes.
+type requestTrace struct {
+	requests [][]string
+	rest     string // of the last line
+}
+
+// Write implements io.Writer.
+func (t *requestTrace) Write(p []byte) (int, error) {
+	lines := strings.Split(t.rest+string(p), "\n")
+	for _, line := range lines[:len(lines)-1] {
+		if strings.HasPrefix(line, "request ") {
+			t.requests = append(t.requests, tracedRequest.FindStringSubmatch(strings.Clone(line)))
+		}
+	}
+	t.rest = lines[len(lines)-1]
+	return len(p), nil
+}
+
+// flags returns those of the cell's simulation, and the factor by which its load is lower than the testbed's.
+func (c *tigaCell) flags() (flags string, scale float64) {
+	if strings.HasPrefix(c.sweep, "tpcc") {
+		return fmt.Sprintf(tigaTPCC, c.rate*tigaProxies, cmp.Or(tigaProtocols[c.protocol], c.protocol)), 1
+	}
+	return fmt.Sprintf("--spec tiga --protocol %s --theta %s --rate %g", c.protocol, c.theta, c.rate*tigaProxies/tigaScale), tigaScale
+}
 
 // predict simulates the cell. It reads the trace, because a result has no latencies of requests that were given up.
 func (c *tigaCell) predict() error {
-	runs, err := runsOf(fmt.Sprintf("--spec tiga --protocol %s --theta %s --rate %g", c.protocol, c.theta, c.rate*tigaProxies/tigaScale))
+	flags, scale := c.flags()
+	runs, err := runsOf(flags)
 	if err != nil {
 		return err
 	}
-	var trace bytes.Buffer
+	var trace requestTrace
 	r, err := sim.Run(context.Background(), runs[0], sim.Options{Trace: &trace})
 	if err != nil {
 		return err
@@ -93,7 +135,7 @@ func (c *tigaCell) predict() error {
 	if r.Verdict.Failed() {
 		return fmt.Errorf("%s: %s", r.Verdict, r.Why)
 	}
-	requests, ended := tracedRequest.FindAllStringSubmatch(trace.String(), -1), int(r.Committed+r.GivenUp)
+	requests, ended := trace.requests, int(r.Committed+r.GivenUp)
 	if ended == 0 {
 		return nil
 	}
@@ -112,7 +154,7 @@ func (c *tigaCell) predict() error {
 	}
 	slices.Sort(latencies)
 	c.predicted = [...]float64{
-		tigaThroughput: float64(ended) * tigaScale / 1000 / time.Duration(r.WindowNS).Seconds(),
+		tigaThroughput: float64(ended) * scale / 1000 / time.Duration(r.WindowNS).Seconds(),
 		tigaP50:        latencies[ended/2],
 		tigaP90:        latencies[ended*9/10],
 		tigaCommitRate: 100 * float64(ended) / float64(ended+retried),
@@ -128,6 +170,12 @@ func leaderlessTable(cells []tigaCell) string {
 		{"`janus`", "skew", "janus"},
 		{"`tapir`", "skew", "tapir"},
 		{"**Development: load**", "rate", ""},
+		{"**Held out: TPC-C**", "tpcc", ""},
+		{"`2pl-woundwait`", "tpcc", "2pl"},
+		{"`occ`", "tpcc", "occ"},
+		{"`janus`", "tpcc", "janus"},
+		{"`tapir`", "tpcc", "tapir"},
+		{"**Development: TPC-C**", "tpcc-light", ""},
 	} {
 		var errs [tigaMetrics][]float64
 		for _, c := range cells {
