@@ -129,6 +129,19 @@ func TestProbesWriteAsMuchAsTheStudy(t *testing.T) {
 	}
 }
 
+func TestProbesSuitEveryWorkload(t *testing.T) {
+	for _, yaml := range []string{
+		"workload: bank", "workload: smallbank", "workload: hot-row",
+		"workload: retwis", "workload: cmsc624", "mix: d", "mix: e", "read: 0.7, shards: 1", "workload-param: txn-shards=2",
+	} {
+		s := &Study{Runs: must(Expand(specOf(t, yaml), true))}
+		long := newMachineProbes(s.Runs, time.Second, time.Millisecond).fewLong
+		if _, err := newProber(s).runOf(long, nil); err != nil || long.updates == 0 {
+			t.Errorf("%s: a share of %v updates: %v", yaml, long.updates, err)
+		}
+	}
+}
+
 func TestEachLengthHasItsOwnDefaults(t *testing.T) {
 	for yaml, want := range map[string]string{
 		"protocol: to, duration: [20s, 2s]":                "2s/20s 200ms/2s",

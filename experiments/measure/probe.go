@@ -12,8 +12,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// A probe is a short run of 2pl without contention. It is a closed loop without
-// limits or deadlines, whatever the runs of the study are.
+// A probe is a short run of 2pl without contention. It is a closed loop without limits or deadlines, whatever the runs
+// of the study are.
 type probe struct {
 	updates      float64 // the share of the operations; the others read
 	ops, clients int
