@@ -176,7 +176,7 @@ func (f *fit) solve() ([]calreport.Cost, error) {
 	if n == 0 {
 		return nil, nil
 	}
-	solution, err := leastsq.Minimize(f.residuals, n, math.Log(maxFactor))
+	solution, err := leastsq.Minimize(f.residuals, make([]float64, n), math.Log(maxFactor))
 	if err != nil {
 		return nil, err
 	}

@@ -43,26 +43,17 @@ type solution struct {
 }
 
 func (p *prober) solve(q problem) (*solution, error) {
-	fromGuess := func(x []float64) []float64 {
-		x = slices.Clone(x)
-		for i := 0; q.start != nil && i < len(x); i++ {
-			x[i] += math.Log(float64(q.start.times[i].Mean()) / float64(q.unknowns[i].guess.Mean()))
-		}
-		return x
+	start := make([]float64, len(q.unknowns))
+	for i := 0; q.start != nil && i < len(start); i++ {
+		start[i] = math.Log(float64(q.start.times[i].Mean()) / float64(q.unknowns[i].guess.Mean()))
 	}
-	residuals := func(points ...[]float64) ([][]float64, error) {
-		var moved [][]float64
-		for _, x := range points {
-			moved = append(moved, fromGuess(x))
-		}
-		return p.residuals(q, moved)
-	}
-	best, err := leastsq.Minimize(residuals, len(q.unknowns), math.Log(maxFactor))
+	residuals := func(points ...[]float64) ([][]float64, error) { return p.residuals(q, points) }
+	best, err := leastsq.Minimize(residuals, start, math.Log(maxFactor))
 	if err != nil {
 		return nil, err
 	}
 	var times []rng.Dist
-	for i, x := range fromGuess(best.X) {
+	for i, x := range best.X {
 		times = append(times, q.unknowns[i].at(x))
 	}
 	errors := best.Residuals[:len(q.probes)]

@@ -105,7 +105,7 @@ func (c *costs) fit(unknown *time.Duration, s, base *sample) error {
 			residuals = append(residuals, []float64{float64(excess) / float64(start)})
 		}
 		return residuals, nil
-	}, 1, math.Log(maxFactor))
+	}, []float64{0}, math.Log(maxFactor))
 	*unknown = at(solution.X)
 	return err
 }

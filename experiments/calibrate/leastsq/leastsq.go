@@ -32,10 +32,10 @@ type Solution struct {
 	Converged    bool // false if the search ran out of iterations
 }
 
-// Minimize searches from the origin for the n unknowns that minimize the sum of squared residuals. Each stays
+// Minimize searches from start for the unknowns that minimize the sum of squared residuals. Each stays
 // between -bound and bound.
-func Minimize(f Residuals, n int, bound float64) (Solution, error) {
-	s := Solution{X: make([]float64, n)}
+func Minimize(f Residuals, start []float64, bound float64) (Solution, error) {
+	s, n := Solution{X: start}, len(start)
 	var jacobian Jacobian
 	moved := math.Inf(1) // since the Jacobian was computed
 	for range maxIterations {

@@ -31,15 +31,22 @@ func TestMinimizeRecoversCosts(t *testing.T) {
 	weights := [][]float64{{1, 0.1}, {1, 1}, {0.1, 1}}
 	for _, costs := range [][]float64{{1, 1}, {0.03, 0.1}, {30, 2}, {0.2, 5}} {
 		n := 0
-		s, err := Minimize(additive(weights, costs, &n), 2, math.Log(1000))
+		s, err := Minimize(additive(weights, costs, &n), []float64{0, 0}, math.Log(1000))
 		if err != nil || !s.Converged || distance(s.X, []float64{math.Log(costs[0]), math.Log(costs[1])}) > 0.01 || n > 30 {
 			t.Errorf("%v: got %+v after %d evaluations (%v)", costs, s, n, err)
 		}
 	}
 }
 
+func TestMinimizeBeginsAtItsStart(t *testing.T) {
+	n, root := 0, []float64{math.Log(30)}
+	if s, err := Minimize(additive([][]float64{{1}}, []float64{30}, &n), root, 9); err != nil || s.X[0] != root[0] || n > 2 {
+		t.Errorf("got %+v after %d evaluations (%v), want the start after its derivative", s, n, err)
+	}
+}
+
 func TestMinimizeStopsAtTheBound(t *testing.T) {
-	if s, err := Minimize(additive([][]float64{{1}}, []float64{1e6}, new(int)), 1, 3); err != nil || s.X[0] != 3 || !s.Converged {
+	if s, err := Minimize(additive([][]float64{{1}}, []float64{1e6}, new(int)), []float64{0}, 3); err != nil || s.X[0] != 3 || !s.Converged {
 		t.Errorf("got %+v (%v)", s, err)
 	}
 }
@@ -125,7 +132,7 @@ func TestLineSearchTrials(t *testing.T) {
 func TestEvaluationsOfALine(t *testing.T) {
 	for root, want := range map[float64]int{0.14: 3, 0.16: 5, 100: 15 * 3} {
 		var visited []float64
-		s, err := Minimize(pointwise(&visited, func(x []float64) []float64 { return []float64{x[0] - root} }), 1, 1000)
+		s, err := Minimize(pointwise(&visited, func(x []float64) []float64 { return []float64{x[0] - root} }), []float64{0}, 1000)
 		if err != nil || len(visited) != want || s.Converged != (root < 100) {
 			t.Errorf("root %v: %+v after %d evaluations, want %d (%v)", root, s, len(visited), want, err)
 		}
@@ -140,7 +147,7 @@ func TestFailedEvaluationEndsTheSearch(t *testing.T) {
 			}
 			return [][]float64{{2}, {1}}, nil
 		}
-		if _, err := Minimize(f, 1, 9); !errors.Is(err, io.EOF) {
+		if _, err := Minimize(f, []float64{0}, 9); !errors.Is(err, io.EOF) {
 			t.Errorf("%d points fail: %v", failing, err)
 		}
 	}
