@@ -29,7 +29,7 @@ func main() {
 	var opt options
 	flag.IntVar(&opt.pairs, "pairs", 1, "runs of each input on each side")
 	flag.StringVar(&opt.only, "only", "", "run only the features whose name matches this `regexp`")
-	flag.DurationVar(&opt.timeout, "timeout", time.Minute, "stop a run after this time")
+	flag.DurationVar(&opt.timeout, "timeout", 10*time.Minute, "stop a run after this time")
 	library := flag.String("library", "", "only execute the runs of these `flags`, for the survey to measure")
 	profile := flag.Bool("profile", false, "rewrite "+releaseProfile+" instead of comparing")
 	flag.Usage = func() {

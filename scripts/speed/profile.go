@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/shell"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -44,7 +45,7 @@ func writeProfile(ctx context.Context) error {
 
 // execute executes the runs of a command line through the library.
 func execute(ctx context.Context, flags string) error {
-	runs, err := expand(flags)
+	runs, err := expand(shell.Split(flags))
 	for i := 0; i < len(runs) && err == nil; i++ {
 		_, err = sim.Run(ctx, runs[i], sim.Options{})
 	}
@@ -52,9 +53,9 @@ func execute(ctx context.Context, flags string) error {
 }
 
 // expand returns the runs of a command line in which every flag has a value.
-func expand(flags string) ([]spec.Run, error) {
+func expand(flags []string) ([]spec.Run, error) {
 	s := spec.New()
-	for pair := range slices.Chunk(strings.Fields(flags), 2) {
+	for pair := range slices.Chunk(flags, 2) {
 		if err := s.Set(strings.TrimPrefix(pair[0], "--"), pair[1]); err != nil {
 			return nil, err
 		}

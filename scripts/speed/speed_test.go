@@ -3,9 +3,13 @@
 package main
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"interleave/internal/base/shell"
 )
 
 func samples(megabytes int64, seconds ...int) []sample {
@@ -36,11 +40,24 @@ func TestErrorOfAPageIsNoMeasurement(t *testing.T) {
 	}
 }
 
-// The profile uses settings that still exist.
+// The survey and the profile use settings that still exist, and stay within their limits.
 func TestSettingsAreValid(t *testing.T) {
-	for _, flags := range profiledFlags {
-		if runs, err := expand(flags); err != nil || len(runs) == 0 {
-			t.Errorf("%s: %d runs, %v", flags, len(runs), err)
+	t.Chdir("../..")
+	ofCommand := regexp.MustCompile(`^(run|tune|sensitivity) | --(out|budget) \S+| --until '.*'`)
+	lines := slices.Clone(profiledFlags)
+	for _, f := range features() {
+		for _, input := range []func(int) string{f.input, f.setup} {
+			if input != nil && (f.via == viaLibrary || ofCommand.MatchString(strings.Fields(input(1))[0]+" ")) {
+				lines = append(lines, input(f.size), input(growth*f.size))
+			}
+		}
+	}
+	if len(lines) < len(features()) {
+		t.Errorf("only %d command lines have settings", len(lines))
+	}
+	for _, line := range lines {
+		if runs, err := expand(shell.Split(ofCommand.ReplaceAllString(line, ""))); err != nil || len(runs) == 0 {
+			t.Errorf("%.200s: %d runs, %v", line, len(runs), err)
 		}
 	}
 }
