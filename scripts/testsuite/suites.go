@@ -14,15 +14,18 @@ type suite struct {
 	buildFlag string
 	timeout   string // for each package; when it expires, go test names the running tests
 	has       func(*source, test) bool
+	// separate are the packages whose tests take minutes each. Each test gets its own go command, so that they share the CPUs
+	// evenly, and a failure leaves the others in the test cache.
+	separate []string
 }
 
 // With the same build tags, the linters, the slow suite and the long suite share their compiled packages.
 const allTags = "slow,long"
 
 var suites = []suite{
-	{"slow", "-tags=" + allTags, "40m", isSlow},
-	{"long", "-tags=" + allTags, "90m", isLong},
-	{"race", "-race", "20m", isConcurrent},
+	{"slow", "-tags=" + allTags, "40m", isSlow, nil},
+	{"long", "-tags=" + allTags, "90m", isLong, []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./txnproto/conformance/suite"}},
+	{"race", "-race", "20m", isConcurrent, nil},
 }
 
 func suiteNamed(name string) (suite, error) {
@@ -103,13 +106,22 @@ func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 		slices.Sort(names)
 		names = slices.Compact(names) // Files for different platforms may define the same test.
 		tests[dir] = len(names)
-		if len(names) > mostTests {
-			half := len(names) / 2
-			selections = append(selections, selection{dir, names[:half]}, selection{dir, names[half:]})
-		} else if len(names) > 0 {
-			selections = append(selections, selection{dir, names})
+		for _, part := range s.divide(dir, names) {
+			selections = append(selections, selection{dir, part})
 		}
 	}
 	slices.SortStableFunc(selections, func(a, b selection) int { return tests[b.dir] - tests[a.dir] })
 	return selections, nil
+}
+
+// divide returns the tests of a package, grouped by the go command that runs them.
+func (s suite) divide(dir string, tests []string) [][]string {
+	switch {
+	case len(tests) == 0 || slices.Contains(s.separate, dir):
+		return slices.Collect(slices.Chunk(tests, 1))
+	case len(tests) > mostTests:
+		return [][]string{tests[:len(tests)/2], tests[len(tests)/2:]}
+	default:
+		return [][]string{tests}
+	}
 }

@@ -94,6 +94,15 @@ func TestLargePackageRunsInHalves(t *testing.T) {
 	}
 }
 
+func TestLongestTestsRunSeparately(t *testing.T) {
+	for name, want := range map[string]string{"long": "[[TestA] [TestB]]", "slow": "[[TestA TestB]]"} {
+		s, err := suiteNamed(name)
+		if got := fmt.Sprint(s.divide("./cmd/simulate/extended", []string{"TestA", "TestB"})); err != nil || got != want {
+			t.Errorf("%s: got %s (%v), want %s", name, got, err, want)
+		}
+	}
+}
+
 func TestRaceSuiteHasTheConcurrentTests(t *testing.T) {
 	got := listed(t, "race", map[string]string{
 		"a/a.go":            "package a\nfunc f() {\n\tgo g()\n}",

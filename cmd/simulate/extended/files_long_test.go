@@ -13,7 +13,7 @@ import (
 	_ "interleave/txnproto/protocols"
 )
 
-// The examples and the starter pass every test, and predict what the built-in protocols do.
+// The examples and the starter predict what the built-in protocols do. TestEditorGivesTheNativeResults runs their whole test.
 func TestExamplesMatchTheBuiltIns(t *testing.T) {
 	p := withStarter(t)
 	files := map[string]string{"./mine.py": "2pl-waitdie"}
@@ -21,7 +21,6 @@ func TestExamplesMatchTheBuiltIns(t *testing.T) {
 		files[examplePath(name)] = builtIn
 	}
 	for file, builtIn := range files {
-		p.run(0, words("test", file))
 		if builtIn == "" {
 			continue
 		}
