@@ -100,18 +100,18 @@ suite() {
 	go run ./scripts/testsuite "$1" | count -skips
 }
 
-step_slow() {
+# tagged_suite NAME also installs the browsers, compilers and interpreters that the slow and the long tests use.
+tagged_suite() {
 	tests_need chromium chromium-driver firefox-esr iproute2 python3 default-jdk-headless g++
 	if installed npm; then scripts/check-js --install || true; fi # for the accessibility audits
 	need_pythons
-	suite slow
+	suite "$1"
 }
 
+step_slow() { tagged_suite slow; }
+
 # The experiments behind the manual's figures, and the largest samples.
-step_long() {
-	need_pythons
-	suite long
-}
+step_long() { tagged_suite long; }
 
 # The race detector needs cgo. By default, it makes every process sleep for a second before it exits.
 step_race() {
