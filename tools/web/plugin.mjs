@@ -2,7 +2,7 @@
 
 import {readFileSync} from 'node:fs'
 import {dirname, resolve} from 'node:path'
-import ts from 'typescript'
+import {parse} from 'es-module-lexer'
 
 /**
  * Returns a module and all that it imports, directly or not, and statically or dynamically.
@@ -11,7 +11,8 @@ import ts from 'typescript'
 function reachableFrom(file) {
 	const files = new Set([file])
 	for (const from of files) { // The loop also visits the files that it adds.
-		for (const {fileName} of ts.preProcessFile(readFileSync(from, 'utf8')).importedFiles) files.add(resolve(dirname(from), fileName))
+		const [imports] = parse(readFileSync(from, 'utf8'))
+		for (const {specifier} of imports) if (specifier) files.add(resolve(dirname(from), specifier))
 	}
 	return files
 }
