@@ -40,8 +40,7 @@
 // With the setting replication=raft, which is the default, execute runs in a testing/synctest bubble. The bubble
 // lets the event loop wait until all goroutines of hashicorp/raft are blocked. It has these consequences:
 //
-//   - The caller must not be in a bubble, because bubbles cannot be nested. GODEBUG must not enable
-//     asynctimerchan, which bubbles do not support. Run returns an error in both cases.
+//   - The caller must not be in a bubble, because bubbles cannot be nested. Run then returns an error.
 //   - Protocols, workloads, Options.Final and the writer in Options.Trace are called inside the bubble.
 //     There, time.Now does not advance, and a channel or timer that they create must not be used
 //     outside it.

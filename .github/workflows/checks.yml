@@ -25,14 +25,14 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: go test ./...
 
   # The scripts install Debian's packages, for which they must be root. Some tests create network namespaces and mounts.
   scripts:
     runs-on: ubuntu-latest
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --shm-size 2g
     timeout-minutes: 180
     steps:
@@ -41,7 +41,7 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends python3-venv
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/cache@v4
         with:
           path: |

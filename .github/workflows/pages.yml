@@ -19,10 +19,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: go run ./cmd/simulate serve --out site
       - name: Require the editor
         run: test -f site/python/NOTICE.txt

@@ -3,44 +3,42 @@ package manual
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"sync"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/renderer"
-	"github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/util"
 )
 
-// converter reads Markdown with GitHub's tables. It keeps raw HTML, which the manual needs for line breaks in tables.
-var converter = sync.OnceValue(func() goldmark.Markdown {
-	const beforeDefaults = 0
-	return goldmark.New(
-		goldmark.WithExtensions(extension.Table),
-		goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(codeRenderer{}, beforeDefaults))),
-	)
+// markdownParser reads Markdown with GitHub's tables.
+var markdownParser = sync.OnceValue(func() parser.Parser {
+	return parser.New(parser.WithExtensions(extension.NewTableParser()))
 })
 
-// codeRenderer writes a code block so that it can be scrolled by keyboard, and copied without its shell prompts.
-type codeRenderer struct{}
+// htmlRenderer keeps raw HTML, which the manual needs for line breaks in tables.
+var htmlRenderer = sync.OnceValue(func() html.Renderer {
+	return html.New(html.WithUnsafe(), html.WithExtensions(extension.NewTableHTMLRenderer()),
+		html.WithNodeRenderer(ast.KindCodeBlock, html.NodeRendererFunc(renderCode)))
+})
 
-// RegisterFuncs implements [renderer.NodeRenderer].
-func (codeRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindFencedCodeBlock, func(w util.BufWriter, markdown []byte, node ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
+// renderCode writes a code block so that it can be scrolled by keyboard, and copied without its shell prompts.
+func renderCode(w io.Writer, markdown []byte, node ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
+	if !entering {
+		return ast.WalkContinue, nil
+	}
+	block := node.(*ast.CodeBlock)
+	language, _ := block.Language(markdown)
+	var code []byte
+	for line := range bytes.Lines(block.Value.Bytes(markdown)) {
+		if command, ok := bytes.CutPrefix(line, []byte("$ ")); ok && language == "console" {
+			code, line = append(code, `<span class="prompt">$ </span>`...), command
 		}
-		block := node.(*ast.FencedCodeBlock)
-		language := string(block.Language(markdown))
-		var code []byte
-		for line := range bytes.Lines(block.Lines().Value(markdown)) {
-			if command, ok := bytes.CutPrefix(line, []byte("$ ")); ok && language == "console" {
-				code, line = append(code, `<span class="prompt">$ </span>`...), command
-			}
-			code = append(code, util.EscapeHTML(line)...)
-		}
-		_, err := fmt.Fprintf(w, "<pre data-language=%q tabindex=\"0\"><code>%s</code></pre>\n", language, code)
-		return ast.WalkContinue, err
-	})
+		code = append(code, util.EscapeHTML(line)...)
+	}
+	_, err := fmt.Fprintf(w, "<pre data-language=%q tabindex=\"0\"><code>%s</code></pre>\n", language, code)
+	return ast.WalkContinue, err
 }

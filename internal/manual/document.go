@@ -9,10 +9,9 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	tableast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	tableast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // document is a parsed Markdown file.
@@ -27,7 +26,7 @@ func parse(source fs.FS, file string) (*document, error) {
 	if err != nil {
 		return nil, err
 	}
-	root := converter().Parser().Parse(text.NewReader(markdown))
+	root := markdownParser().Parse(markdown)
 	if title, ok := root.FirstChild().(*ast.Heading); !ok || title.Level != 1 {
 		return nil, fmt.Errorf("%s: the page must start with a title", file)
 	}
@@ -41,11 +40,11 @@ func (d *document) render(source fs.FS, files map[string][]byte) (*Page, error) 
 		if entering {
 			switch node := node.(type) {
 			case *ast.Link:
-				node.Destination, err = d.resolve(source, string(node.Destination), files)
+				node.Destination, err = d.resolve(source, node.Destination, files)
 			case *ast.Image:
-				node.Destination, err = d.resolve(source, string(node.Destination), files)
+				node.Destination, err = d.resolve(source, node.Destination, files)
 			case *tableast.Table:
-				node.SetAttributeString("tabindex", "0") // A wide table scrolls, also by keyboard.
+				node.SetAttribute("tabindex", text.NewMultiLineValue("0", text.IdentityDecoder)) // A wide table scrolls, also by keyboard.
 			}
 		}
 		return ast.WalkContinue, err
@@ -54,16 +53,16 @@ func (d *document) render(source fs.FS, files map[string][]byte) (*Page, error) 
 		return nil, fmt.Errorf("%s: %w", d.file, err)
 	}
 	var body strings.Builder
-	err = converter().Renderer().Render(&body, d.markdown, d.root)
+	err = htmlRenderer().Render(&body, d.markdown, d.root)
 	page.Body = template.HTML(body.String())
 	return page, err
 }
 
 // resolve returns the URL of a link's destination. If that is a file other than a page, it adds the file to files.
-func (d *document) resolve(source fs.FS, destination string, files map[string][]byte) ([]byte, error) {
-	link, err := url.Parse(destination)
+func (d *document) resolve(source fs.FS, destination text.SingleLineValue, files map[string][]byte) (text.SingleLineValue, error) {
+	link, err := url.Parse(destination.Value(d.markdown))
 	if err != nil || link.IsAbs() {
-		return []byte(destination), err
+		return destination, err
 	}
 	file := d.file
 	if link.Path != "" {
@@ -73,7 +72,7 @@ func (d *document) resolve(source fs.FS, destination string, files map[string][]
 	if path.Ext(file) != ".md" {
 		files[link.Path], err = fs.ReadFile(source, file)
 	}
-	return []byte(link.String()), err
+	return text.NewSingleLineValue(link.String(), text.IdentityDecoder), err
 }
 
 // sections gives each heading its anchor, and returns the text of the document by heading.
@@ -93,7 +92,7 @@ func (d *document) sections() []Section {
 		if uses[anchor]++; uses[anchor] > 1 {
 			anchor = fmt.Sprintf("%s-%d", anchor, uses[anchor]-1)
 		}
-		heading.SetAttributeString("id", anchor)
+		heading.SetAttribute("id", text.NewMultiLineValue(anchor, text.IdentityDecoder))
 		sections = append(sections, Section{Level: heading.Level, Heading: title, URL: urlOf(d.file) + "#" + anchor})
 	}
 	return sections
@@ -101,12 +100,15 @@ func (d *document) sections() []Section {
 
 // definitions returns those in a list or a table.
 func (d *document) definitions(block ast.Node) (all []Definition) {
+	if block.Kind() == tableast.KindTable {
+		block = block.LastChild() // its body
+	}
 	for line := block.FirstChild(); line != nil; line = line.NextSibling() {
 		if line.Kind() != ast.KindListItem && line.Kind() != tableast.KindTableRow || !line.HasChildren() {
 			continue
 		}
 		switch first := line.FirstChild().FirstChild().(type) {
-		case *ast.Emphasis:
+		case *ast.Strong, *ast.Emphasis:
 			if term, ok := strings.CutSuffix(d.plainText(first), ":"); ok {
 				all = append(all, Definition{term, d.plainText(line), false})
 			}
@@ -135,13 +137,17 @@ func (d *document) plainText(root ast.Node) string {
 			return ast.WalkSkipChildren, nil
 		case *ast.Text:
 			if entering {
-				plain = append(plain, d.textOf(node)...)
+				plain = append(plain, node.Value.Value(d.markdown)...)
 			} else if node.SoftLineBreak() {
 				plain = append(plain, ' ')
 			}
-		case *ast.FencedCodeBlock:
-			if entering && node.Info != nil {
-				plain = append(plain, node.Lines().Value(d.markdown)...)
+		case *ast.CodeSpan:
+			if entering {
+				plain = append(plain, node.Value.Value(d.markdown)...)
+			}
+		case *ast.CodeBlock:
+			if entering && !node.Info.IsEmpty() {
+				plain = append(plain, node.Value.Bytes(d.markdown)...)
 			}
 		case *ast.RawHTML: // a line break in a table
 			if entering {
@@ -151,7 +157,7 @@ func (d *document) plainText(root ast.Node) string {
 			if entering && node.PreviousSibling() != nil && node.HasChildren() {
 				plain = append(plain, " · "...)
 			}
-		case *ast.Paragraph, *ast.TextBlock, *tableast.TableHeader, *tableast.TableRow:
+		case *ast.Paragraph, *tableast.TableHeader, *tableast.TableRow:
 			if !entering {
 				plain = append(plain, '\n')
 			}
@@ -159,12 +165,4 @@ func (d *document) plainText(root ast.Node) string {
 		return ast.WalkContinue, nil
 	})
 	return strings.TrimSpace(string(plain))
-}
-
-// textOf removes the backslashes that escape punctuation, except in code.
-func (d *document) textOf(node *ast.Text) []byte {
-	if node.IsRaw() {
-		return node.Value(d.markdown)
-	}
-	return util.UnescapePunctuations(node.Value(d.markdown))
 }

@@ -12,7 +12,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // contentsFile is the table of contents, relative to the root of the module.
@@ -95,7 +95,7 @@ func (m *Manual) renderPages(source fs.FS, contents *document, list ast.Node) (p
 		if !ok {
 			return nil, fmt.Errorf("%s: the entry %q must start with a link to a page", contentsFile, contents.plainText(item))
 		}
-		doc, err := parse(source, path.Join(path.Dir(contentsFile), string(link.Destination)))
+		doc, err := parse(source, path.Join(path.Dir(contentsFile), link.Destination.Value(contents.markdown)))
 		if err != nil {
 			return nil, err
 		}

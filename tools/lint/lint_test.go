@@ -63,7 +63,7 @@ func TestBadSources(t *testing.T) {
 // line `-- name --`.
 func archived(t *testing.T, archive string) *Module {
 	t.Helper()
-	files, err := txtar.FS(txtar.Parse([]byte("-- go.mod --\nmodule interleave\n\ngo 1.26\n" + archive)))
+	files, err := txtar.FS(txtar.Parse([]byte("-- go.mod --\nmodule interleave\n\ngo 1.27\n" + archive)))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding"
+	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -153,7 +154,7 @@ func (s source) enumeration(typ reflect.Type) (text string) {
 // jsonType names the JSON type of a Go type. It also returns the type behind any pointers and lists.
 func jsonType(typ reflect.Type) (kind string, element reflect.Type) {
 	switch k := typ.Kind(); {
-	case typ.Name() == "RawMessage" || k == reflect.Map:
+	case typ == reflect.TypeFor[json.RawMessage]() || k == reflect.Map:
 		return "map", typ
 	case k == reflect.Struct || typ == reflect.TypeFor[result.Breakdown]():
 		return "object", typ

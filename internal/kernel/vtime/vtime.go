@@ -16,16 +16,6 @@ import (
 // ErrBusy is returned by Run if its caller is already in a bubble. Bubbles cannot be nested.
 var ErrBusy = errors.New("vtime: the caller is already in a testing/synctest bubble")
 
-var errAsyncTimers = errors.New("GODEBUG: raft cannot run in virtual time with asynctimerchan enabled: want asynctimerchan=0 or unset, or replication quorum")
-
-// asyncTimers reports whether timer channels are buffered as they were before Go 1.23, which
-// synctest does not support. Probing a timer also covers a default that is set at build time.
-func asyncTimers() bool {
-	t := time.NewTimer(time.Hour)
-	defer t.Stop()
-	return cap(t.C) != 0
-}
-
 // Panic is the value that Run panics with if its function panics.
 type Panic struct {
 	Value any
@@ -53,16 +43,12 @@ type Bubble struct {
 // have ended. Calls on different goroutines are independent. Run changes no runtime settings unless
 // the program has called sim.TuneProcess.
 //
-// Run fails without calling f if the caller is in a bubble (ErrBusy), or if GODEBUG enables
-// asynctimerchan.
+// Run fails without calling f if the caller is in a bubble (ErrBusy).
 //
 // If f panics, Run panics with a *Panic. If f calls runtime.Goexit, as testing.T.FailNow does, so
 // does Run. In these cases, and if f returns an error, any goroutines that f leaves behind stay
 // blocked forever. If f returns nil and leaves goroutines behind, Run panics.
 func Run(f func(*Bubble) error) error {
-	if asyncTimers() {
-		return errAsyncTimers
-	}
 	defer process.BeginBubble()()
 	b := &Bubble{}
 	defer b.endShuffle()
