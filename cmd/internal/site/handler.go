@@ -53,7 +53,8 @@ func fileName(r *http.Request) string {
 // compress returns the concatenation of chunks as a gzip file.
 func compress(chunks ...[]byte) []byte {
 	var out bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&out, 7) // the level is valid, and writes to memory cannot fail
+	const level = 8                          // Level 9 saves 3% of a module, and takes seven times as long.
+	w, _ := gzip.NewWriterLevel(&out, level) // the level is valid, and writes to memory cannot fail
 	for _, c := range chunks {
 		_, _ = w.Write(c)
 	}

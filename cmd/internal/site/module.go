@@ -52,10 +52,12 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 func compile(ctx context.Context, folder string) (modules [2][]byte, err error) {
 	// The tag hashicorpmetrics selects a dependency of raft that compiles for js.
 	// With -trimpath, the build cache is independent of the temporary directory.
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics"}
 	// Inlining is left to the code that simulates. Elsewhere it only lengthens the download.
-	c := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics",
-		"-gcflags=interleave/reports/render/...=-l", "-gcflags=interleave/experiments/...=-l", "-gcflags=interleave/cmd/...=-l",
-		"-o", ".", "./cmd/webworker/...")
+	for _, tree := range []string{"cmd", "course", "experiments", "reports/analysis", "reports/render", "sim/spec"} {
+		args = append(args, "-gcflags=interleave/"+tree+"/...=-l")
+	}
+	c := goCommand(ctx, folder, append(args, "-o", ".", "./cmd/webworker/...")...)
 	if said, err := c.CombinedOutput(); err != nil {
 		return modules, fmt.Errorf("compiling the simulator to WebAssembly: %w\n%s", err, said)
 	}
