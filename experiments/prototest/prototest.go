@@ -339,7 +339,11 @@ func (t *Test) fuzz(ctx context.Context, r *Report) *property.Failure {
 	if t.Search.Waives(property.Conflicts) {
 		large.MaxClients = coarseClients
 	}
-	for _, search := range []fuzzer.Search{small, large} {
+	searches := []fuzzer.Search{small, large}
+	if t.Search.OnlyRandom { // The small cases have a seed of their own.
+		searches = searches[1:]
+	}
+	for _, search := range searches {
 		report, err := search.Run(ctx)
 		if err != nil {
 			return FailureOf(err, "")

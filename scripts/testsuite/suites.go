@@ -24,7 +24,7 @@ const allTags = "slow,long"
 
 var suites = []suite{
 	{"slow", "-tags=" + allTags, "40m", isSlow, nil},
-	{"long", "-tags=" + allTags, "90m", isLong, []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./txnproto/conformance/suite"}},
+	{"long", "-tags=" + allTags, "90m", isLong, []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./experiments/prototest", "./txnproto/conformance/suite"}},
 	{"race", "-race", "20m", isConcurrent, nil},
 }
 

@@ -3,14 +3,10 @@
 package extended_test
 
 import (
-	"fmt"
 	"math"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"interleave/txnproto"
-	_ "interleave/txnproto/protocols"
 )
 
 // The examples and the starter predict what the built-in protocols do. TestEditorGivesTheNativeResults runs their whole test.
@@ -36,48 +32,6 @@ func TestExamplesMatchTheBuiltIns(t *testing.T) {
 			t.Error("want a difference of at most 5%")
 		}
 	}
-}
-
-func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
-	needs(t, "javac", "c++")
-	p := withStarter(t)
-	p.run(0, words("new J.java"))
-	p.run(0, words("new c.cpp"))
-	p.build("c")
-	files := []string{"./mine.py", "./J.java", "./c"}
-	for name := range examples {
-		files = append(files, examplePath(name))
-	}
-	// The other properties that can fail draw nothing.
-	properties := []string{"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", "fuzz"}
-	for _, file := range files {
-		p.passesOnEverySeed(filepath.Base(file), file, "", properties...)
-	}
-	for name, flags := range correctProtocols {
-		withCorrect(t, name).passesOnEverySeed(name, "./mine.py", flags, properties...)
-	}
-}
-
-// TestExplorerHasNoFalseAlarms has the properties that need no simulation.
-func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
-	for _, protocol := range txnproto.Protocols() {
-		if !strings.HasPrefix(protocol.Name, "broken-") {
-			program{t, t.TempDir(), ""}.passesOnEverySeed(protocol.Name, protocol.Name, "", "fuzz")
-		}
-	}
-}
-
-// passesOnEverySeed starts a parallel subtest.
-func (p program) passesOnEverySeed(name, protocol, flags string, properties ...string) {
-	p.t.Run(name, func(t *testing.T) {
-		t.Parallel()
-		p.t = t
-		for seed := range 20 {
-			for _, property := range properties {
-				p.run(0, words(fmt.Sprint("test --only ", property, " --seed ", seed, " ", flags), protocol))
-			}
-		}
-	})
 }
 
 // The solutions of one assignment have different authors.

@@ -49,6 +49,8 @@ type Coverage struct {
 type Search struct {
 	Schedules int // the small ones, without and with leader changes; the other searches are in proportion
 	Seed      uint64
+	// OnlyRandom leaves out what is the same for every seed. It is for a caller that tries many.
+	OnlyRandom bool
 	Scope
 }
 

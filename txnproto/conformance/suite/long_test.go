@@ -5,7 +5,6 @@ package suite
 import (
 	"errors"
 	"os"
-	"slices"
 	"strconv"
 	"testing"
 
@@ -30,12 +29,8 @@ func TestThePreventedNeverOccursSlow(t *testing.T) {
 func TestExplorerHasNoFalseAlarms(t *testing.T) {
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
 		for seed := range uint64(20) {
-			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}
+			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed, OnlyRandom: seed > 0}
 			for _, c := range explorerOf(p, search).checks() {
-				// The other checks draw nothing.
-				if c.name == "pairs of operations" || !slices.Contains([]string{propertyAlone, propertySchedules, propertyConflicts, propertyRandom, propertyRecovery}, c.property) {
-					continue
-				}
 				if err := c.runGuarded(); err != nil && !errors.As(err, new(notExercised)) {
 					f := describeFailure(c, err)
 					t.Fatalf("seed %d: %s\n%s", seed, f.Schedule, f.Text)

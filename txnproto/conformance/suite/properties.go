@@ -76,6 +76,8 @@ func (x explorer) whySkipped(name string, own []check) string {
 		return "a system needs the whole cluster"
 	case len(own) > 0:
 		return ""
+	case x.search.OnlyRandom && name != propertyRecovery:
+		return "it has nothing random"
 	case name != propertyRecovery:
 		return "it has no method scan"
 	default:

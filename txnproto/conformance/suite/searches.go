@@ -27,30 +27,35 @@ func (e notExercised) Error() string { return string(e) }
 // checks returns those that apply to the protocol, the simple ones first.
 func (x explorer) checks() (all []check) {
 	add := func(property, name string, run func() error) { all = append(all, check{name, property, run}) }
+	addFixed := func(property, name string, run func() error) {
+		if !x.search.OnlyRandom {
+			add(property, name, run)
+		}
+	}
 	stable := x.withoutLeaderChanges()
 	alone := stable.demanding(mockhost.Demands{Alone: true})
 	add(propertyAlone, "single transactions", func() error { return alone.random(mockhost.Single, x.share(40)) })
-	add(propertyRelease, "release at the end", alone.releases)
+	addFixed(propertyRelease, "release at the end", alone.releases)
 	for _, a := range Anomalies() {
 		for shards := 1; shards <= min(2, cmp.Or(x.search.Shards, 2)) && (a.Kind != history.G2 || x.freedoms.Scans); shards++ {
-			add(a.property(), fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {
+			addFixed(a.property(), fmt.Sprintf("interleavings of %s, %d shards", a.Name, shards), func() error {
 				return stable.committing(func(x explorer) error { return x.anomaly(&a, shards) })
 			})
 		}
 	}
-	add(propertySchedules, "pairs of operations", alone.pairs)
+	addFixed(propertySchedules, "pairs of operations", alone.pairs)
 	add(propertySchedules, "random schedules", func() error { return alone.random(mockhost.Small, x.share(1)) })
-	add(propertySchedules, "long cycles", alone.cycles)
+	addFixed(propertySchedules, "long cycles", alone.cycles)
 	add(propertyConflicts, "no contention", stable.disjoint)
-	add(propertyWakeups, "cancelled waiter", stable.wakeups)
-	add(propertyStarvation, "oldest request", func() error { return oldestSurvives(x.p) })
+	addFixed(propertyWakeups, "cancelled waiter", stable.wakeups)
+	addFixed(propertyStarvation, "oldest request", func() error { return oldestSurvives(x.p) })
 	add(propertyRandom, "long random schedules", func() error { return alone.random(mockhost.Long, x.share(100)) })
-	add(propertyRandom, "long-lived transactions", stable.longLived)
+	addFixed(propertyRandom, "long-lived transactions", stable.longLived)
 	add(propertyRandom, "long run on hot rows", func() error { return alone.random(mockhost.HotRows, x.search.Schedules/4000) })
 	if x.freedoms.Steps.Has(mockhost.StepLeader) {
 		add(propertyRecovery, "leader changes", x.demanding(alone.demands).recovery)
 	}
-	add(propertyCosts, "costs", x.costs)
+	addFixed(propertyCosts, "costs", x.costs)
 	return slices.DeleteFunc(all, func(c check) bool { return x.search.Waives(c.property) })
 }
 
@@ -235,8 +240,10 @@ func (x explorer) recovery() error {
 	search := func(x explorer) error {
 		update := txnproto.Op{Kind: txnproto.Modify, Key: 0}
 		steps := mockhost.AllSteps.Without(mockhost.StepBegin, mockhost.StepInstall)
-		if err := x.demanding(mockhost.Demands{}).exhaust(scheduleOf(2, ops{update, write(1)}, ops{update}), steps, false); err != nil {
-			return err
+		if !x.search.OnlyRandom {
+			if err := x.demanding(mockhost.Demands{}).exhaust(scheduleOf(2, ops{update, write(1)}, ops{update}), steps, false); err != nil {
+				return err
+			}
 		}
 		if err := x.random(mockhost.Small, x.share(1)); err != nil {
 			return err

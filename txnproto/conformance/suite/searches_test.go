@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/history"
 	"interleave/txnproto/internal/mockhost"
 )
@@ -136,5 +137,21 @@ func TestUnorderedWritesFail(t *testing.T) {
 	f := describeFailure(check{}, runCheck(t, &p, "random schedules"))
 	if !strings.HasPrefix(f.Text, "unordered writes") || len(strings.Fields(f.Schedule)) > 1+8 {
 		t.Errorf("got %+v, want unordered writes in at most 8 steps", f)
+	}
+}
+
+func TestOnlyRandomKeepsEveryRandomSchedule(t *testing.T) {
+	covered := func(onlyRandom bool) property.Coverage {
+		x := explorerOf(txnproto.MustProtocol("2pl-nowait"), property.Search{Schedules: 40, OnlyRandom: onlyRandom})
+		for _, c := range x.checks() {
+			if err := c.runGuarded(); err != nil && !errors.As(err, new(notExercised)) {
+				t.Fatal(err)
+			}
+		}
+		return *x.searched
+	}
+	whole := covered(false)
+	if got, want := covered(true), (property.Coverage{Schedules: whole.Schedules}); got != want || whole.Cases == 0 || whole.Schedules < 80 {
+		t.Errorf("got %+v, want %+v of the whole %+v", got, want, whole)
 	}
 }

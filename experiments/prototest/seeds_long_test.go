@@ -1,0 +1,98 @@
+//go:build long
+
+package prototest
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/protofile"
+	_ "interleave/internal/testutil/tuned"
+	"interleave/sim"
+	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
+	"interleave/txnproto/external"
+	_ "interleave/txnproto/protocols"
+)
+
+// TestExplorerHasNoFalseAlarms has the properties that need no simulation.
+func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
+	for _, p := range txnproto.Protocols() {
+		if !strings.HasPrefix(p.Name, "broken-") && protofile.Named(p.Name) == nil {
+			passesOnEverySeed(t, p, property.Scope{}, propertyFuzz)
+		}
+	}
+}
+
+func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
+	for _, program := range []string{"python3", "javac", "c++"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skipf("%s is not installed: scripts/check-all long installs it on Debian", program)
+		}
+	}
+	examples, _ := filepath.Glob("../../examples/python/*.py")
+	correct, _ := filepath.Glob("../../cmd/simulate/extended/testdata/correct/*.py")
+	if len(examples) == 0 || len(correct) == 0 {
+		t.Fatalf("found %d examples and %d correct protocols, want some of each", len(examples), len(correct))
+	}
+	starters := writeStarters(t)
+	t.Cleanup(external.Close)
+	for _, file := range slices.Concat(starters, examples, correct) {
+		if _, err := external.Load([]string{file}, nil); err != nil { // One at a time, because two have the same name.
+			t.Fatal(err)
+		}
+	}
+	shards := map[string]int{"cautious": 1, "detector": 1}
+	for _, p := range txnproto.Protocols() {
+		if protofile.Named(p.Name) != nil {
+			// The other properties that can fail draw nothing.
+			passesOnEverySeed(t, p, property.Scope{Shards: shards[p.Name]},
+				"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", propertyFuzz)
+		}
+	}
+}
+
+// writeStarters returns the paths of a starter in each language.
+func writeStarters(t *testing.T) (paths []string) {
+	dir := t.TempDir()
+	for _, name := range []string{"python.py", "Java.java", "cpp.cpp"} {
+		path := filepath.Join(dir, name)
+		s, err := external.NewStarter(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := errors.Join(os.WriteFile(path, []byte(s.Text), 0o600), os.WriteFile(s.LibraryPath, []byte(s.Library), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		if s.Build != "" {
+			if out, err := exec.Command("c++", "-std=c++17", "-O2", "-o", s.Protocol, path).CombinedOutput(); err != nil {
+				t.Fatalf("%v: %s", err, out)
+			}
+		}
+		paths = append(paths, s.Protocol)
+	}
+	return paths
+}
+
+// passesOnEverySeed starts a parallel subtest. What does not depend on the seed runs once.
+func passesOnEverySeed(t *testing.T, p *txnproto.Protocol, scope property.Scope, properties ...string) {
+	t.Run(p.Name, func(t *testing.T) {
+		t.Parallel()
+		for seed := range uint64(20) {
+			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed, OnlyRandom: seed > 0, Scope: scope}
+			for _, name := range properties {
+				test := Test{Protocol: p, Only: name, Search: search, Engine: sim.Run, Progress: func(string) {}}
+				if r, err := test.Run(t.Context(), func(Result) {}); err != nil {
+					t.Fatal(err)
+				} else if !r.Passed {
+					t.Fatalf("seed %d: %+v", seed, r.Properties)
+				}
+			}
+		}
+	})
+}
