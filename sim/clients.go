@@ -94,15 +94,14 @@ func mayLackClients(r *reports.Result, sharesWakeups bool) bool {
 	if a := r.Availability; a != nil && a.UnavailableNS > 0 && a.Verdict == result.Recovered {
 		return false // An outage occupies any number of clients.
 	}
-	// Overload is certain if the rate exceeds the completion rate divided by the pressure, beyond noise. Far from that
-	// limit, more clients still raise the throughput that the run reports.
-	const farFromLimit, atLimit = 0.5, 0.95
+	// More clients can raise the throughput by at most the inverse of the pressure. That matters even where overload is
+	// certain, because a sweep reports the throughput of such a run as the capacity.
+	const atLimit = 0.95
 	p := pressure(r)
 	if !sharesWakeups { // Otherwise, even a busy CPU serves more requests if more are waiting.
 		p = max(p, runset.HighestUtilization(r))
 	}
-	overloaded := !steady.Of(r).Sustained() && float64(throughputNoise*steady.CompletionRate(r)) < float64(p*r.Settings().Rate)
-	return p < farFromLimit || p < atLimit && !overloaded
+	return p < atLimit
 }
 
 // pressure returns the highest of the shares that grow at least in proportion to throughput, and that cannot exceed 1: the

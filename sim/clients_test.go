@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/reports/analysis/runset"
 	steadiness "interleave/reports/analysis/steady"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -41,6 +42,16 @@ func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
 		given := runWith(t, append(settings, fmt.Sprint("clients=", r.Settings().Clients))...)
 		if err != nil || traced.Digest != r.Digest || given.Digest != r.Digest {
 			t.Errorf("%s: the stored run, or that with its clients given, differs (%v)", c.settings, err)
+		}
+	}
+}
+
+// With 24 clients, the busiest CPU is idle for a tenth of the time, although the overload is already certain.
+func TestOverloadedRunReachesTheCapacity(t *testing.T) {
+	for _, rate := range []string{"1000", "3000"} {
+		r := runWith(t, strings.Fields("protocol=2pl distribution=uniform replication=quorum ops=4 cpus=1 cpu-op=exp:500us rate="+rate)...)
+		if busy := runset.HighestUtilization(r); busy < 0.95 || steadiness.Of(r).Sustained() {
+			t.Errorf("rate %s: %.0f txn/s at a utilization of %.2f, want an overload with at least 0.95", rate, r.Throughput, busy)
 		}
 	}
 }
