@@ -1,10 +1,13 @@
 package result
 
 import (
+	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/input"
@@ -35,7 +38,7 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return nil, errors.New("truncated JSON")
 	case errors.As(err, &syntax):
-		return nil, fmt.Errorf("invalid JSON: %w", err)
+		return nil, fmt.Errorf("line %d: invalid JSON: %w", d.lineAt(syntax.Offset), err)
 	case err != nil:
 		return nil, err
 	case len(d.file.Runs) == 0:
@@ -57,6 +60,7 @@ type resultDecoder struct {
 	text  io.Reader
 	json  *json.Decoder
 	read  int64 // the number of bytes read from text so far
+	lines int   // the number of line ends among them
 	start int64 // offset of the current list element
 	file  File
 }
@@ -70,10 +74,18 @@ func (d *resultDecoder) Read(p []byte) (int, error) {
 	}
 	n, err := io.ReadFull(d.text, p[:min(int64(len(p)), left)])
 	d.read += int64(n)
+	d.lines += bytes.Count(p[:n], []byte{'\n'})
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		err = io.EOF
 	}
 	return n, err
+}
+
+// lineAt returns the line of the last of the first offset bytes. REQUIRES: the JSON decoder has not consumed that byte.
+func (d *resultDecoder) lineAt(offset int64) int {
+	unread, _ := io.ReadAll(d.json.Buffered()) // It reads from memory.
+	later := min(int64(len(unread)), d.read-offset+1)
+	return 1 + d.lines - bytes.Count(unread[int64(len(unread))-max(later, 0):], []byte{'\n'})
 }
 
 func (d *resultDecoder) readFile() error {
@@ -142,6 +154,11 @@ func (d *resultDecoder) readRun() error {
 	name := fmt.Sprint("run ", len(d.file.Runs)+1)
 	if countValues(text) > maxRunValues {
 		return fmt.Errorf("%s has more values than the limit of %d", name, maxRunValues)
+	}
+	names := jsontext.NewDecoder(bytes.NewBuffer(text), jsontext.AllowInvalidUTF8(true))
+	if repeated, ok := errors.AsType[*jsontext.SyntacticError](names.SkipValue()); ok { // All other syntax has been checked.
+		path := strings.Join(slices.Collect(repeated.JSONPointer.Tokens()), ".")
+		return fmt.Errorf("%s, %.80s: the field occurs twice", name, input.Printable(path))
 	}
 	run := &Result{}
 	if err := run.UnmarshalJSON(text); err != nil {
