@@ -34,6 +34,9 @@ func TestManualSearchAgreesWithGo(t *testing.T) {
 				t.Errorf("%q finds %q, want %q", query, got, want)
 			}
 		}
+		// A cleared search leaves nothing behind, like the address that it then has.
+		p.Eval("Object.assign(document.getElementById('query'), {value: ''}).dispatchEvent(new Event('input'))", nil)
+		p.Wait("!document.getElementById('found').hasChildNodes()")
 	})
 }
 

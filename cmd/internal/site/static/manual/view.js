@@ -17,7 +17,7 @@ let index
 async function showResults() {
 	const query = input.value
 	results.hidden = !query.trim()
-	if (results.hidden) return
+	if (results.hidden) return render(results)
 	if (!index) render(results, h('p', {role: 'status'}, 'Searching…'))
 	try {
 		const loaded = await (index ??= fetchJSON('manual/search.json'))
