@@ -81,7 +81,7 @@ func (d *resultDecoder) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// lineAt returns the line of the last of the first offset bytes. REQUIRES: the JSON decoder has not consumed that byte.
+// lineAt returns the line number of the byte at offset, which counts from 1. REQUIRES: the JSON decoder has not consumed that byte.
 func (d *resultDecoder) lineAt(offset int64) int {
 	unread, _ := io.ReadAll(d.json.Buffered()) // It reads from memory.
 	later := min(int64(len(unread)), d.read-offset+1)
@@ -158,7 +158,7 @@ func (d *resultDecoder) readRun() error {
 	names := jsontext.NewDecoder(bytes.NewBuffer(text), jsontext.AllowInvalidUTF8(true))
 	if repeated, ok := errors.AsType[*jsontext.SyntacticError](names.SkipValue()); ok { // All other syntax has been checked.
 		path := strings.Join(slices.Collect(repeated.JSONPointer.Tokens()), ".")
-		return fmt.Errorf("%s, %.80s: the field occurs twice", name, input.Printable(path))
+		return fmt.Errorf("%s, %.80s: the field is given twice", name, input.Printable(path))
 	}
 	run := &Result{}
 	if err := run.UnmarshalJSON(text); err != nil {

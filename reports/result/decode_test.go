@@ -13,8 +13,8 @@ func TestReadJSONLocatesDamage(t *testing.T) {
 		{"5,", "NaN,", "line 5007: invalid JSON"},
 		{"1}", "1,}", "line 5008: invalid JSON"},
 		{"{\"spec", "// a note\n{\"spec", "line 5006: invalid JSON"},
-		{"5,", "5, \"throughput\": 6,", "run 2, throughput: the field occurs twice"},
-		{"1}", "1, \"count\": 2}", "run 2, latency.count: the field occurs twice"},
+		{"5,", "5, \"throughput\": 6,", "run 2, throughput: the field is given twice"},
+		{"1}", "1, \"count\": 2}", "run 2, latency.count: the field is given twice"},
 	} {
 		text := "{\"version\": 1, \"runs\": [\n" + run + ",\n" + space + strings.Replace(run, c.from, c.to, 1) + space + "]}"
 		if _, err := ReadJSON(strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), c.want) {

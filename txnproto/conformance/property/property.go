@@ -49,7 +49,7 @@ type Coverage struct {
 type Search struct {
 	Schedules int // the small ones, without and with leader changes; the other searches are in proportion
 	Seed      uint64
-	// OnlyRandom leaves out what is the same for every seed. It is for a caller that tries many.
+	// OnlyRandom skips the checks that do not depend on Seed. Set it when repeating a search with further seeds.
 	OnlyRandom bool
 	Scope
 }
