@@ -2,6 +2,8 @@ package result
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 
 	"interleave/reports/analysis/stats"
 )
@@ -65,10 +67,10 @@ func (i Interval) MarshalJSON() ([]byte, error) {
 	return json.Marshal(out)
 }
 
-// UnmarshalJSON reads what MarshalJSON wrote.
-func (i *Interval) UnmarshalJSON(data []byte) error {
+// UnmarshalJSONFrom reads what MarshalJSON wrote.
+func (i *Interval) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	in := intervalJSON{}
-	if err := json.Unmarshal(data, &in); err != nil {
+	if err := jsonv2.UnmarshalDecode(d, &in); err != nil {
 		return err
 	}
 	*i = Interval{in.Mean, stats.NoInterval}

@@ -2,15 +2,18 @@ package result
 
 import (
 	"bytes"
-	"encoding/json"
+	"cmp"
 	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/reportjson"
 	"interleave/reports/analysis/settings"
 )
 
@@ -29,22 +32,18 @@ const (
 // UTF-8 and UTF-16 with any line endings.
 func ReadJSON(r io.Reader) ([]*Result, error) {
 	d := &resultDecoder{text: input.NewReader(r)}
-	d.json = json.NewDecoder(d)
-	err := d.readFile()
-	var syntax *json.SyntaxError
-	switch {
-	case errors.Is(err, io.EOF) && d.json.InputOffset() == 0:
+	d.json = reportjson.NewDecoder(d)
+	switch err := d.readFile(); {
+	case d.failure != nil:
+		return nil, d.failure
+	case errors.Is(err, io.EOF):
 		return nil, errors.New("empty file")
-	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, errors.New("truncated JSON")
-	case errors.As(err, &syntax):
-		return nil, fmt.Errorf("line %d: invalid JSON: %w", d.lineAt(syntax.Offset), err)
 	case err != nil:
-		return nil, err
+		return nil, inRun(reportjson.Explain(err, d.lineAt))
 	case len(d.file.Runs) == 0:
 		return nil, errors.New("no runs found")
 	}
-	if _, err := d.json.Token(); !errors.Is(err, io.EOF) {
+	if _, err := d.json.ReadToken(); !errors.Is(err, io.EOF) {
 		return nil, errors.New("unexpected data after the results")
 	}
 	missing := d.file.missingCommands()
@@ -55,114 +54,119 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 	return d.file.Runs, nil
 }
 
-// resultDecoder reads one run at a time, so a wrong or endless file fails early.
-type resultDecoder struct {
-	text  io.Reader
-	json  *json.Decoder
-	read  int64 // the number of bytes read from text so far
-	lines int   // the number of line ends among them
-	start int64 // offset of the current list element
-	file  File
+// inRun names the run of a field by its number, in place of its index.
+func inRun(err error) error {
+	if e, ok := errors.AsType[*reportjson.FieldError](err); ok && len(e.Path) > 2 && e.Path[0] == "runs" {
+		index, _ := strconv.Atoi(e.Path[1]) // Only a list of runs is read.
+		e.Path = e.Path[2:]
+		return fmt.Errorf("run %d, %w", index+1, e)
+	}
+	return err
 }
 
-// Read feeds the JSON decoder and enforces the size limits. It fills p completely if it can, because the decoder
-// rescans white space after each read.
+// resultDecoder reads one run at a time, so a wrong or endless file fails early.
+type resultDecoder struct {
+	text    io.Reader
+	json    *jsontext.Decoder
+	read    int64 // the number of bytes read from text so far
+	lines   int   // the number of line ends among them
+	start   int64 // offset of the current list element
+	failure error // why text could not be read, without the wording of the JSON decoder
+	file    File
+}
+
+// Read feeds the JSON decoder and enforces the size limits.
 func (d *resultDecoder) Read(p []byte) (int, error) {
 	left := d.start + maxRunBytes - d.read
 	if left <= 0 {
-		return 0, fmt.Errorf("run %d is %w", len(d.file.Runs)+1, &input.TooLargeError{Limit: maxRunBytes})
+		d.failure = fmt.Errorf("run %d is %w", len(d.file.Runs)+1, &input.TooLargeError{Limit: maxRunBytes})
+		return 0, d.failure
 	}
-	n, err := io.ReadFull(d.text, p[:min(int64(len(p)), left)])
+	n, err := d.text.Read(p[:min(int64(len(p)), left)])
 	d.read += int64(n)
 	d.lines += bytes.Count(p[:n], []byte{'\n'})
-	if errors.Is(err, io.ErrUnexpectedEOF) {
-		err = io.EOF
+	if !errors.Is(err, io.EOF) {
+		d.failure = err
 	}
 	return n, err
 }
 
-// lineAt returns the line number of the byte at offset, which counts from 1. REQUIRES: the JSON decoder has not consumed that byte.
+// lineAt returns the number of the line that has the byte at offset. REQUIRES: the JSON decoder has not consumed that byte.
 func (d *resultDecoder) lineAt(offset int64) int {
-	unread, _ := io.ReadAll(d.json.Buffered()) // It reads from memory.
-	later := min(int64(len(unread)), d.read-offset+1)
-	return 1 + d.lines - bytes.Count(unread[int64(len(unread))-max(later, 0):], []byte{'\n'})
+	unread := d.json.UnreadBuffer()
+	later := min(int64(len(unread)), max(d.read-offset, 0))
+	return 1 + d.lines - bytes.Count(unread[int64(len(unread))-later:], []byte{'\n'})
 }
 
 func (d *resultDecoder) readFile() error {
-	return d.each('{', "not a JSON object", func() error {
-		key, err := d.json.Token()
+	return d.each(jsontext.KindBeginObject, "not a JSON object", func() error {
+		key, err := d.json.ReadToken()
 		if err != nil {
 			return err
 		}
-		switch name, _ := key.(string); strings.ToLower(name) {
+		switch name := strings.ToLower(key.String()); name {
 		case "version": // written first, since a newer format may change everything else
-			err := d.json.Decode(&d.file.Version)
+			err := json.UnmarshalDecode(d.json, &d.file.Version)
 			if d.file.Version > FormatVersion {
 				return fmt.Errorf("%w: version %d: want at most %d; upgrade Interleave to read it", ErrNewerFormat, d.file.Version, FormatVersion)
 			}
-			return inField(name, err)
+			return err
 		case "commit":
-			return inField(name, d.json.Decode(&d.file.Commit))
+			return json.UnmarshalDecode(d.json, &d.file.Commit)
 		case "unmeasured":
-			return inField(name, d.json.Decode(&d.file.Unmeasured))
+			return json.UnmarshalDecode(d.json, &d.file.Unmeasured)
 		case "missing":
-			return d.each('[', "missing is not a list", func() error {
+			return d.each(jsontext.KindBeginArray, "missing is not a list", func() error {
 				d.file.Missing = append(d.file.Missing, "")
-				return inField(name, d.json.Decode(&d.file.Missing[len(d.file.Missing)-1]))
+				return json.UnmarshalDecode(d.json, &d.file.Missing[len(d.file.Missing)-1])
 			})
 		case "findings":
-			return inField(name, d.json.Decode(&d.file.Findings))
+			return json.UnmarshalDecode(d.json, &d.file.Findings)
 		case "runs":
-			return d.each('[', "runs is not a list", d.readRun)
+			return d.each(jsontext.KindBeginArray, "runs is not a list", d.readRun)
 		case "over_seeds", "crossovers": // recomputed from the runs
-			return d.each('[', name+" is not a list", d.skip)
+			return d.each(jsontext.KindBeginArray, name+" is not a list", d.json.SkipValue)
 		default:
-			return d.skip()
+			return d.json.SkipValue()
 		}
 	})
 }
 
-func (d *resultDecoder) skip() error { return d.json.Decode(new(json.RawMessage)) }
-
 // each calls read for every member of the next object or list. Null has no members.
-func (d *resultDecoder) each(open json.Delim, mismatch string, read func() error) error {
-	if t, err := d.json.Token(); err != nil || t == nil {
+func (d *resultDecoder) each(open jsontext.Kind, mismatch string, read func() error) error {
+	if t, err := d.json.ReadToken(); err != nil || t.Kind() == jsontext.KindNull {
 		return err
-	} else if t != open {
+	} else if t.Kind() != open {
 		return errors.New(mismatch)
 	}
-	for n := 0; d.json.More(); n++ {
+	for n := 0; d.json.PeekKind() != jsontext.KindEndObject && d.json.PeekKind() != jsontext.KindEndArray; n++ {
 		if n == maxFileRuns {
 			return fmt.Errorf("more entries than the limit of %d", maxFileRuns)
 		}
-		if open == '[' {
+		if open == jsontext.KindBeginArray {
 			d.start = d.json.InputOffset()
 		}
 		if err := read(); err != nil {
 			return err
 		}
 	}
-	_, err := d.json.Token()
+	_, err := d.json.ReadToken()
 	return err
 }
 
 func (d *resultDecoder) readRun() error {
-	var text json.RawMessage
-	if err := d.json.Decode(&text); err != nil {
+	text, err := d.json.ReadValue()
+	if err != nil {
 		return err
 	}
 	name := fmt.Sprint("run ", len(d.file.Runs)+1)
-	if countValues(text) > maxRunValues {
+	fields, values := outline(text)
+	if values > maxRunValues {
 		return fmt.Errorf("%s has more values than the limit of %d", name, maxRunValues)
 	}
-	names := jsontext.NewDecoder(bytes.NewBuffer(text), jsontext.AllowInvalidUTF8(true))
-	if repeated, ok := errors.AsType[*jsontext.SyntacticError](names.SkipValue()); ok { // All other syntax has been checked.
-		path := strings.Join(slices.Collect(repeated.JSONPointer.Tokens()), ".")
-		return fmt.Errorf("%s, %.80s: the field is given twice", name, input.Printable(path))
-	}
 	run := &Result{}
-	if err := run.UnmarshalJSON(text); err != nil {
-		return inField(name, err)
+	if err := reportjson.Decode(text, run); err != nil {
+		return fmt.Errorf("%s, %w", name, err)
 	}
 	run.fromFile = true
 	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settings.NamesIn(run.Spec)) == 0 {
@@ -172,10 +176,30 @@ func (d *resultDecoder) readRun() error {
 	if respelled := rewriteStrings(run.Spec, func(s string) string { return s }); respelled != nil {
 		run.Spec = respelled
 	}
-	if err := run.checkRanges(); err != nil {
+	if err := cmp.Or(run.checkRanges(), checkComplete(run, fields)); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}
 	d.file.Runs = append(d.file.Runs, run)
+	return nil
+}
+
+// firstMetrics are the fields of a run that every release has written, and from which its metrics are read.
+var firstMetrics = strings.Fields(`window_ns committed rolled_back given_up turned_away unfinished oldest_unfinished_ns
+	throughput attempts_per_s abort_ratio aborts_per_commit aborted_attempts aborts wasted_work latency attempt_latency breakdown
+	attempts starved starved_count longest_wait_ns fairness age_ratio classes lock_waits lock_wait_time_ns blocking_ratio
+	queue_mean queue_max deadlocks false_deadlocks resources confidence`)
+
+// checkComplete rejects a run from which a tool has removed a metric, which would otherwise be 0 and meet any upper bound.
+// fields are those that the run's JSON has. A run that has failed or committed nothing meets no bound anyway.
+func checkComplete(r *Result, fields []string) error {
+	if r.Verdict.Failed() || r.Committed == 0 && r.Throughput == 0 {
+		return nil
+	}
+	for _, name := range firstMetrics {
+		if !slices.Contains(fields, name) {
+			return fmt.Errorf("%s: the field is missing: want the whole run, as simulate wrote it", name)
+		}
+	}
 	return nil
 }
 
@@ -196,31 +220,30 @@ func (r *Result) checkRanges() error {
 	}
 }
 
-// inField describes a type mismatch by its JSON path instead of Go types.
-func inField(name string, err error) error {
-	var mismatch *json.UnmarshalTypeError
-	if !errors.As(err, &mismatch) {
-		return err
-	}
-	if mismatch.Field != "" {
-		name += ", " + input.Printable(mismatch.Field)
-	}
-	return fmt.Errorf("%s: unexpected %.40s", name, mismatch.Value)
-}
-
-// countValues counts the scalars and empty containers in valid JSON. Their number needs its own limit, because a
-// value of two bytes can take hundreds of bytes of memory once decoded.
-func countValues(text []byte) int {
-	n := 1
+// outline returns the names of the top-level fields of valid JSON, and the number of its scalars and empty containers.
+// That number needs its own limit, because a value of two bytes can take hundreds of bytes of memory once decoded.
+func outline(text []byte) (fields []string, values int) {
+	var quoted []byte
+	depth := 0
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
+		case '{', '[':
+			depth++
+		case '}', ']':
+			depth--
 		case ',':
-			n++
+			values++
 		case '"':
+			start := i + 1
 			i = closingQuote(text, i)
+			quoted = text[start:i]
+		case ':':
+			if depth == 1 && values <= maxRunValues {
+				fields = append(fields, strings.ToLower(string(quoted)))
+			}
 		}
 	}
-	return n
+	return fields, values + 1
 }
 
 // closingQuote returns the index of the quote that ends the string starting at text[i]. REQUIRES: valid JSON.

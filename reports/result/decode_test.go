@@ -1,6 +1,7 @@
 package result
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 )
@@ -15,10 +16,38 @@ func TestReadJSONLocatesDamage(t *testing.T) {
 		{"{\"spec", "// a note\n{\"spec", "line 5006: invalid JSON"},
 		{"5,", "5, \"throughput\": 6,", "run 2, throughput: the field is given twice"},
 		{"1}", "1, \"count\": 2}", "run 2, latency.count: the field is given twice"},
+		{"5,", "null,", "run 2, throughput: unexpected null: want a number"},
+		{"1}", "null}", "run 2, latency.count: unexpected null: want a whole number"},
+		{"5,", `5, "confidence": {"throughput": {"mean": null}},`, "run 2, confidence.throughput.mean: unexpected null"},
+		{"5,", `5, "breakdown": {"backoff_ns": null},`, "run 2, breakdown.backoff_ns: unexpected null"},
+		{"\n}", `}], "runs": [` + run, "runs: the field is given twice"},
 	} {
 		text := "{\"version\": 1, \"runs\": [\n" + run + ",\n" + space + strings.Replace(run, c.from, c.to, 1) + space + "]}"
 		if _, err := ReadJSON(strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %s", c.to, err, c.want)
+		}
+	}
+}
+
+// A metric that a tool has removed would be 0, and so meet any upper bound.
+func TestReadJSONRefusesARunWithoutOneOfItsMetrics(t *testing.T) {
+	whole, err := json.Marshal(Result{Spec: []byte(`{"seed":1}`), Digest: "ab", Verdict: VerdictOK, Committed: 9, Throughput: 3})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, needed := range map[string]bool{
+		"throughput": true, "committed": true, "abort_ratio": true, "latency": true, "starved": true,
+		"hottest_keys": false, "warmup_ns": false,
+	} {
+		var fields map[string]any
+		if err := json.Unmarshal(whole, &fields); err != nil {
+			t.Fatal(err)
+		}
+		delete(fields, name)
+		text, _ := json.Marshal(map[string]any{"runs": []any{fields}})
+		_, err := ReadJSON(strings.NewReader(string(text)))
+		if (err != nil) != needed || needed && !strings.HasPrefix(err.Error(), "run 1, "+name+": the field is missing") {
+			t.Errorf("without %s: %v", name, err)
 		}
 	}
 }

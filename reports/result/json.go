@@ -2,6 +2,8 @@ package result
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 
 	"interleave/reports/analysis/outcome"
 )
@@ -28,10 +30,10 @@ func (r Result) MarshalJSON() ([]byte, error) {
 	return json.Marshal((*jsonResult)(&r))
 }
 
-// UnmarshalJSON replaces r by a result of any release, in the current form. Every reader of results passes through it.
-func (r *Result) UnmarshalJSON(data []byte) error {
+// UnmarshalJSONFrom replaces r by a result of any release, in the current form. Every reader of results passes through it.
+func (r *Result) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	var stored jsonResult
-	if err := json.Unmarshal(data, &stored); err != nil {
+	if err := jsonv2.UnmarshalDecode(d, &stored); err != nil {
 		return err
 	}
 	stored.evidence.Stated = &outcome.Flags{Unsteady: stored.Unsteady, Unstable: stored.Unstable, Overloaded: stored.Overloaded}

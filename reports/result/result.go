@@ -3,6 +3,8 @@ package result
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"maps"
 	"slices"
 	"strconv"
@@ -278,10 +280,10 @@ func (b Breakdown) MarshalJSON() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// UnmarshalJSON reads what MarshalJSON wrote.
-func (b *Breakdown) UnmarshalJSON(data []byte) error {
+// UnmarshalJSONFrom reads what MarshalJSON wrote.
+func (b *Breakdown) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	var m map[string]int64
-	if err := json.Unmarshal(data, &m); err != nil {
+	if err := jsonv2.UnmarshalDecode(d, &m); err != nil {
 		return err
 	}
 	for p := range wire.NumParts {

@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"io/fs"
@@ -85,8 +84,8 @@ func restoreSearch(kind store.Kind, text string) (*searchPlan, error) {
 // restoreWith decodes the options of a request, and plans its search. It discards the notes on the settings.
 func restoreWith[Options any](s *settingsFlags, text []byte, plan func(*environment, *settingsFlags, *Options) (*searchPlan, error)) (*searchPlan, error) {
 	var options Options
-	if err := json.Unmarshal(text, &options); err != nil {
-		return nil, fmt.Errorf("options: %w", reportjson.DecodingError(err))
+	if err := reportjson.Decode(text, &options); err != nil {
+		return nil, fmt.Errorf("options: %w", err)
 	}
 	return plan(&environment{in: strings.NewReader(""), err: io.Discard}, s, &options)
 }

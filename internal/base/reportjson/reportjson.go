@@ -1,10 +1,11 @@
 // Package reportjson writes and reads the JSON reports of tune, sensitivity and calibrate, which have a format_version.
+// Result files are decoded by the same rules.
 package reportjson
 
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
+	"encoding/json/jsontext"
 	"fmt"
 	"io"
 	"math"
@@ -28,30 +29,27 @@ func Read(text []byte, report any, implied, latest int) error {
 	version := struct {
 		Format int `json:"format_version"`
 	}{implied}
-	if err := json.Unmarshal(text, &version); err != nil {
-		return DecodingError(err)
+	if err := Decode(text, &version); err != nil {
+		return err
 	}
 	if version.Format < 1 || version.Format > latest {
 		return fmt.Errorf("unsupported format_version %d: want 1 to %d; upgrade Interleave to read a newer format", version.Format, latest)
 	}
-	if err := json.Unmarshal(text, report); err != nil {
-		return DecodingError(err)
-	}
-	return nil
+	return Decode(text, report)
 }
 
-// CheckMagnitudes refuses numbers that no run produces, and that no axis can be scaled to.
+// CheckMagnitudes refuses numbers that no run produces, and that no axis can be scaled to. REQUIRES: Read has accepted the text.
 func CheckMagnitudes(text []byte) error {
-	d := json.NewDecoder(bytes.NewReader(text))
-	for {
-		token, err := d.Token()
-		if errors.Is(err, io.EOF) {
+	for d := NewDecoder(bytes.NewReader(text)); ; {
+		token, err := d.ReadToken()
+		if err != nil { // the end of the text
 			return nil
-		} else if err != nil {
-			return DecodingError(err)
 		}
-		if x, ok := token.(float64); ok && x != 0 && (math.Abs(x) > 1e100 || math.Abs(x) < 1e-100) {
-			return fmt.Errorf("the number %g is out of range", x)
+		if token.Kind() != jsontext.KindNumber {
+			continue
+		}
+		if x, err := token.Float(); err != nil || x != 0 && (math.Abs(x) > 1e100 || math.Abs(x) < 1e-100) {
+			return fmt.Errorf("the number %.40s is out of range", token)
 		}
 	}
 }
@@ -62,12 +60,4 @@ func FactsOr(facts []string, version string) []string {
 		return []string{"simulated", "Interleave " + version}
 	}
 	return facts
-}
-
-// DecodingError rewords an error of package json for users.
-func DecodingError(err error) error {
-	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return fmt.Errorf("%s: unexpected %s", mismatch.Field, mismatch.Value)
-	}
-	return fmt.Errorf("invalid JSON: %w", err)
 }

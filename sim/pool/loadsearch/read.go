@@ -2,7 +2,6 @@ package loadsearch
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -30,8 +29,8 @@ func ReadOutcome(text []byte, condition *Condition, stored []*result.Result) (*s
 		return nil, err
 	}
 	var file struct{ Limits []result.LoadLimit }
-	if err := json.Unmarshal(text, &file); err != nil {
-		return nil, reportjson.DecodingError(err)
+	if err := reportjson.Decode(text, &file); err != nil {
+		return nil, err
 	}
 	if err := addTooHighCommands(file.Limits, condition, s.Runs, stored); err != nil {
 		return nil, err
