@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"interleave/internal/base/protofile"
 	"interleave/nodes/runevent"
 	"interleave/reports"
 	"interleave/reports/analysis/runset"
@@ -36,7 +37,9 @@ type load struct {
 // runAddingClients is Run for a spec that AddsClients.
 func runAddingClients(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
 	hasOutputs := !opt.canRepeat() || opt.History != nil || opt.Final != nil || opt.Checked != nil || s.DataDir != "" || runevent.FromContext(ctx) != nil
-	if !hasOutputs {
+	// The model of Raft finds the same number several times faster, unless the calls to a protocol's process dominate.
+	modelIsFaster := needsLibrary(&s, &opt) && HasExactModel(&s) && protofile.Named(s.Protocol) == nil
+	if !hasOutputs && !modelIsFaster {
 		return searchClients(ctx, s, opt)
 	}
 	silent := s

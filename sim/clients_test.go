@@ -46,6 +46,16 @@ func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
 	}
 }
 
+// The model chooses the number of clients, and hashicorp/raft executes the run that is reported.
+func TestClientsAreAddedUnderRaft(t *testing.T) {
+	const settings = "protocol=occ distribution=uniform rate=2800 duration=400ms replication="
+	library, model := runWith(t, strings.Fields(settings+"raft")...), runWith(t, strings.Fields(settings+"quorum")...)
+	if mustBeOK(t, library); library.RaftModel || library.ClientsUsed == 0 || library.ClientsUsed != model.ClientsUsed || library.Digest != model.Digest {
+		t.Errorf("on the model: %v, with %d clients and digest %s; want the library, %d and %s",
+			library.RaftModel, library.ClientsUsed, library.Digest, model.ClientsUsed, model.Digest)
+	}
+}
+
 // With 24 clients, the busiest CPU is idle for a tenth of the time, although the overload is already certain.
 func TestOverloadedRunReachesTheCapacity(t *testing.T) {
 	for _, rate := range []string{"1000", "3000"} {
