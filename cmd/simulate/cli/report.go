@@ -72,6 +72,9 @@ func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
 			return cmd.reportSearch(c, path, kind)
 		}
 	}
+	if len(paths) == 1 && isLimitsFile(paths[0]) && cmd.asksOnlyForAnswer(c) {
+		return cmd.reportSearchDir(c, filepath.Dir(paths[0]), []store.Kind{store.Limits})
+	}
 	if kinds := store.KindsIn(paths[0]); len(paths) == 1 && len(kinds) > 0 {
 		return cmd.reportSearchDir(c, paths[0], kinds)
 	}

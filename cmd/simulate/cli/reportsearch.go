@@ -27,7 +27,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 	o, kind := &cmd.output, kinds[0]
 	unfinished := store.CheckFinished(dir, kinds...)
 	_, runs, _ := store.SplitRuns(dir, nil)
-	forRuns := len(givenFlags(c, append([]string{"charts"}, rankingFlags...)...)) > 0 || !o.format.isText()
+	forRuns := cmd.asksForRuns(c)
 	switch {
 	case kind == store.Calibration && runs != nil: // It shares the directory of a sweep, whose runs these are.
 	case unfinished != nil && runs == nil:
@@ -37,7 +37,7 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 		cmd.env.withhold()
 	case kind == store.Calibration:
 		return cmd.reportSearch(c, filepath.Join(dir, kind.ReportFile()), calibration)
-	case len(kinds) > 1 && !forRuns && o.format == formatAnswer && o.files.html == "" && o.files.figures == "":
+	case len(kinds) > 1 && cmd.asksOnlyForAnswer(c):
 		for i := range kinds {
 			if i > 0 {
 				cmd.env.show("\n")
@@ -62,6 +62,21 @@ func (cmd *reportCommand) reportSearchDir(c *cobra.Command, dir string, kinds []
 		return cmd.reportLimits(dir)
 	}
 	return cmd.reportRuns([]string{dir})
+}
+
+// asksForRuns reports whether a flag asks for what only runs have.
+func (cmd *reportCommand) asksForRuns(c *cobra.Command) bool {
+	return len(givenFlags(c, append([]string{"charts"}, rankingFlags...)...)) > 0 || !cmd.output.format.isText()
+}
+
+func (cmd *reportCommand) asksOnlyForAnswer(c *cobra.Command) bool {
+	o := &cmd.output
+	return !cmd.asksForRuns(c) && o.format == formatAnswer && o.files.html == "" && o.files.figures == ""
+}
+
+// isLimitsFile reports whether a path is the JSON of --until in its directory, which has the runs that confirm the limits.
+func isLimitsFile(path string) bool {
+	return filepath.Base(path) == store.Limits.ReportFile() && slices.Contains(store.KindsIn(filepath.Dir(path)), store.Limits)
 }
 
 // searchReader presents the JSON report of one kind of search.

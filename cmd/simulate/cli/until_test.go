@@ -105,8 +105,10 @@ func TestReportShowsTheStoredLimits(t *testing.T) {
 	if !strings.Contains(oneLine(want), "51 p99 is 51.0 ms to 13 clients 1,300/s 49.0 ms ± 0 14 p99 is 52.0 ms") {
 		t.Fatal(want, errs)
 	}
-	if got := reportOf(t, "kept"); got != want {
-		t.Errorf("got\n%swant\n%s", got, want)
+	for _, path := range []string{"kept", "kept/limits.json"} {
+		if got := reportOf(t, path); got != want {
+			t.Errorf("%s: got\n%swant\n%s", path, got, want)
+		}
 	}
 
 	stored := fileText(t, "kept/limits.json")
