@@ -197,7 +197,7 @@ func checkComplete(r *Result, fields []string) error {
 	}
 	for _, name := range firstMetrics {
 		if !slices.Contains(fields, name) {
-			return fmt.Errorf("%s: the field is missing: want the whole run, as simulate wrote it", name)
+			return &reportjson.FieldError{Path: []string{name}, Problem: "the field is missing: want the whole run, as simulate wrote it"}
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"interleave/internal/base/reportjson"
 	"interleave/reports"
 	"interleave/sim/pool/store"
 )
@@ -36,8 +37,8 @@ func readStored(env *environment, path string) ([]*reports.Result, error) {
 	}
 	defer in.Close()
 	results, err := reports.ReadJSON(in)
-	switch {
-	case errors.Is(err, reports.ErrNewerFormat):
+	switch _, inField := errors.AsType[*reportjson.FieldError](err); {
+	case inField, errors.Is(err, reports.ErrNewerFormat):
 		return nil, badf("%s: %w", path, err)
 	case err != nil:
 		return nil, badf("%s: %w: want the output of simulate run --format json", path, err)
