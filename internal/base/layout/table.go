@@ -24,8 +24,13 @@ type Table struct {
 	Labels []string
 }
 
-// Add adds a row.
-func (t *Table) Add(cells ...string) { t.Rows = append(t.Rows, cells) }
+// Add adds a row. If it has several cells, but fewer than there are columns, the others are empty.
+func (t *Table) Add(cells ...string) {
+	if missing := len(t.Heads) - len(cells); len(cells) > 1 && missing > 0 {
+		cells = slices.Concat(cells, make([]string, missing))
+	}
+	t.Rows = append(t.Rows, cells)
+}
 
 // columnGap lies between two columns.
 const columnGap = 2

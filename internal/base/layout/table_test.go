@@ -65,3 +65,14 @@ two-phase-locking
 		}
 	}
 }
+
+// A sweep's table has no last cell for a protocol that lacks the last run.
+func TestShortRowKeepsItsValues(t *testing.T) {
+	table := Table{Heads: []string{"protocol", "4", "overhead"}, Names: 1, Prose: 1}
+	table.Add("a subheading")
+	table.Add("occ", "506")
+	const want = "protocol    4  overhead\n────────  ───  ────────\na subheading\nocc       506\n"
+	if got := table.Text(ScreenWidth); got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
+	}
+}
