@@ -46,8 +46,8 @@ func orUnknown(i *Interval) Interval {
 
 // Interval is a mean with the half-width of its 95% confidence interval.
 type Interval struct {
-	Mean float64
-	Half float64 // -1 (null in JSON) if the run is too short, or not in steady state
+	Mean float64 `json:"mean"`
+	Half float64 `json:"half_width"` // -1 (null in JSON) if the run is too short, or not in steady state
 }
 
 // Known reports whether the half-width is known.

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -160,8 +159,7 @@ func (d *resultDecoder) readRun() error {
 		return err
 	}
 	name := fmt.Sprint("run ", len(d.file.Runs)+1)
-	fields, values := outline(text)
-	if values > maxRunValues {
+	if countValues(text) > maxRunValues {
 		return fmt.Errorf("%s has more values than the limit of %d", name, maxRunValues)
 	}
 	run := &Result{}
@@ -176,30 +174,13 @@ func (d *resultDecoder) readRun() error {
 	if respelled := rewriteStrings(run.Spec, func(s string) string { return s }); respelled != nil {
 		run.Spec = respelled
 	}
-	if err := cmp.Or(run.checkRanges(), checkComplete(run, fields)); err != nil {
+	if run.Committed > 0 || run.Throughput > 0 { // Any other run supports no answer.
+		err = reportjson.CheckComplete(text, run)
+	}
+	if err := cmp.Or(err, run.checkRanges()); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}
 	d.file.Runs = append(d.file.Runs, run)
-	return nil
-}
-
-// firstMetrics are the fields of a run that every release has written, and from which its metrics are read.
-var firstMetrics = strings.Fields(`window_ns committed rolled_back given_up turned_away unfinished oldest_unfinished_ns
-	throughput attempts_per_s abort_ratio aborts_per_commit aborted_attempts aborts wasted_work latency attempt_latency breakdown
-	attempts starved starved_count longest_wait_ns fairness age_ratio classes lock_waits lock_wait_time_ns blocking_ratio
-	queue_mean queue_max deadlocks false_deadlocks resources confidence`)
-
-// checkComplete rejects a run from which a tool has removed a metric, which would otherwise be 0 and meet any upper bound.
-// fields are those that the run's JSON has. A run that has failed or committed nothing meets no bound anyway.
-func checkComplete(r *Result, fields []string) error {
-	if r.Verdict.Failed() || r.Committed == 0 && r.Throughput == 0 {
-		return nil
-	}
-	for _, name := range firstMetrics {
-		if !slices.Contains(fields, name) {
-			return &reportjson.FieldError{Path: []string{name}, Problem: "the field is missing: want the whole run, as simulate wrote it"}
-		}
-	}
 	return nil
 }
 
@@ -220,30 +201,19 @@ func (r *Result) checkRanges() error {
 	}
 }
 
-// outline returns the names of the top-level fields of valid JSON, and the number of its scalars and empty containers.
-// That number needs its own limit, because a value of two bytes can take hundreds of bytes of memory once decoded.
-func outline(text []byte) (fields []string, values int) {
-	var quoted []byte
-	depth := 0
+// countValues counts the scalars and empty containers in valid JSON. Their number needs its own limit, because a
+// value of two bytes can take hundreds of bytes of memory once decoded.
+func countValues(text []byte) int {
+	n := 1
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
-		case '{', '[':
-			depth++
-		case '}', ']':
-			depth--
 		case ',':
-			values++
+			n++
 		case '"':
-			start := i + 1
 			i = closingQuote(text, i)
-			quoted = text[start:i]
-		case ':':
-			if depth == 1 && values <= maxRunValues {
-				fields = append(fields, strings.ToLower(string(quoted)))
-			}
 		}
 	}
-	return fields, values + 1
+	return n
 }
 
 // closingQuote returns the index of the quote that ends the string starting at text[i]. REQUIRES: valid JSON.

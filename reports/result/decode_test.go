@@ -7,16 +7,16 @@ import (
 )
 
 func TestReadJSONLocatesDamage(t *testing.T) {
-	const run = "{\"spec\": {\"protocol\": \"2pl\"}, \"digest\": \"ab\",\n\"throughput\": 5,\n\"latency\": {\"count\": 1}\n}"
+	const run = "{\"spec\": {\"protocol\": \"2pl\"}, \"digest\": \"ab\",\n\"abort_ratio\": 5,\n\"latency\": {\"count\": 1}\n}"
 	// The second run begins on line 5006, far beyond the first read, and is followed by more than one read.
 	space := strings.Repeat("    \n", 5000)
 	for _, c := range []struct{ from, to, want string }{
 		{"5,", "NaN,", "line 5007: invalid JSON"},
 		{"1}", "1,}", "line 5008: invalid JSON"},
 		{"{\"spec", "// a note\n{\"spec", "line 5006: invalid JSON"},
-		{"5,", "5, \"throughput\": 6,", "run 2, throughput: the field is given twice"},
+		{"5,", "5, \"abort_ratio\": 6,", "run 2, abort_ratio: the field is given twice"},
 		{"1}", "1, \"count\": 2}", "run 2, latency.count: the field is given twice"},
-		{"5,", "null,", "run 2, throughput: unexpected null: want a number"},
+		{"5,", "null,", "run 2, abort_ratio: unexpected null: want a number"},
 		{"1}", "null}", "run 2, latency.count: unexpected null: want a whole number"},
 		{"5,", `5, "confidence": {"throughput": {"mean": null}},`, "run 2, confidence.throughput.mean: unexpected null"},
 		{"5,", `5, "breakdown": {"backoff_ns": null},`, "run 2, breakdown.backoff_ns: unexpected null"},
@@ -35,19 +35,20 @@ func TestReadJSONRefusesARunWithoutOneOfItsMetrics(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, needed := range map[string]bool{
-		"throughput": true, "committed": true, "abort_ratio": true, "latency": true, "starved": true,
-		"hottest_keys": false, "warmup_ns": false,
-	} {
-		var fields map[string]any
-		if err := json.Unmarshal(whole, &fields); err != nil {
+	for _, name := range []string{"", "throughput", "committed", "verdict", "abort_ratio", "latency", "latency.p99_ns", "confidence.throughput.mean"} {
+		var run map[string]any
+		if err := json.Unmarshal(whole, &run); err != nil {
 			t.Fatal(err)
 		}
-		delete(fields, name)
-		text, _ := json.Marshal(map[string]any{"runs": []any{fields}})
+		object, path := run, strings.Split(name, ".")
+		for _, outer := range path[:len(path)-1] {
+			object = object[outer].(map[string]any)
+		}
+		delete(object, path[len(path)-1])
+		text, _ := json.Marshal(map[string]any{"runs": []any{run}})
 		_, err := ReadJSON(strings.NewReader(string(text)))
-		if (err != nil) != needed || needed && !strings.HasPrefix(err.Error(), "run 1, "+name+": the field is missing") {
-			t.Errorf("without %s: %v", name, err)
+		if (err == nil) != (name == "") || err != nil && !strings.HasPrefix(err.Error(), "run 1, "+name+": the field is missing") {
+			t.Errorf("without %q: %v", name, err)
 		}
 	}
 }

@@ -15,11 +15,11 @@ type jsonResult Result
 // them. They have values only while a result is being encoded or decoded.
 type (
 	overloadedJSON struct {
-		Overloaded bool `json:"overloaded"`
+		Overloaded bool `json:"overloaded" former:"absent"`
 	}
 	steadinessJSON struct {
 		Unsteady string `json:"unsteady,omitempty"`
-		Unstable bool   `json:"unstable"`
+		Unstable bool   `json:"unstable" former:"absent"`
 	}
 )
 

@@ -13,12 +13,12 @@ import (
 // so that a backlog counts against the phase that caused it. The rates count what ended during the phase.
 type Phase struct {
 	Class
-	Settings map[string]string `json:"settings,omitempty"` // the settings that the phase gives, by name
-	Rate     float64           `json:"rate,omitempty"`     // open loop: its arrival rate, whether given or that of the run
-	Clients  int               `json:"clients"`            // its active clients, whether given or those of the run
-	FromNS   int64             `json:"from_ns"`            // when it began, counted from the start of the clients
-	ToNS     int64             `json:"to_ns"`              // when it was to end
-	WindowNS int64             `json:"window_ns"`          // the part of it that was measured; 0 if it lies within the warm-up, or was not reached
+	Settings map[string]string `json:"settings,omitempty"`      // the settings that the phase gives, by name
+	Rate     float64           `json:"rate,omitempty"`          // open loop: its arrival rate, whether given or that of the run
+	Clients  int               `json:"clients" former:"absent"` // its active clients, whether given or those of the run
+	FromNS   int64             `json:"from_ns"`                 // when it began, counted from the start of the clients
+	ToNS     int64             `json:"to_ns"`                   // when it was to end
+	WindowNS int64             `json:"window_ns"`               // the part of it that was measured; 0 if it lies within the warm-up, or was not reached
 
 	Throughput Interval `json:"throughput"`        // the commits per second of that part
 	Goodput    *float64 `json:"goodput,omitempty"` // with deadlines: those of them that were in time

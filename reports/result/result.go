@@ -100,9 +100,9 @@ type Result struct {
 	// Availability is nil in a run without a fault plan.
 	Availability *Availability `json:"availability,omitempty"`
 
-	WarmupNS  int64 `json:"warmup_ns"`  // length of the warm-up, as given or as extended; 0 before version 0.3
-	WindowNS  int64 `json:"window_ns"`  // length of the measurement window, which follows the warm-up
-	VirtualNS int64 `json:"virtual_ns"` // length of the whole run, including the first elections and the warm-up
+	WarmupNS  int64 `json:"warmup_ns" former:"absent"` // length of the warm-up, as given or as extended; 0 before version 0.3
+	WindowNS  int64 `json:"window_ns"`                 // length of the measurement window, which follows the warm-up
+	VirtualNS int64 `json:"virtual_ns"`                // length of the whole run, including the first elections and the warm-up
 
 	Committed  uint64 `json:"committed"`   // this and the next three fields count requests in the window
 	RolledBack uint64 `json:"rolled_back"` // rolled back by the transaction's own program
@@ -179,7 +179,7 @@ type Result struct {
 	Resources  Resources  `json:"resources"`
 	Confidence Confidence `json:"confidence"`
 	steadinessJSON
-	OverTime OverTime `json:"over_time"`
+	OverTime OverTime `json:"over_time" former:"absent"`
 	Laws     []Law    `json:"laws"`
 
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
@@ -477,13 +477,13 @@ type OverTime struct {
 
 // Wall has the measurements that depend on the machine that ran the simulation.
 type Wall struct {
-	ElapsedNS  int64   `json:"elapsed_ns"`     // the wall-clock time of the run
-	RequestsPS float64 `json:"requests_per_s"` // completed requests per wall-clock second
-	EntriesPS  float64 `json:"entries_per_s"`  // log entries per wall-clock second
-	Events     uint64  `json:"events"`         // the number of events that the simulator processed
-	CheckNS    int64   `json:"check_ns"`       // the time spent in the isolation checker
-	HeapBytes  uint64  `json:"heap_bytes"`     // the size of the heap
-	Repeats    int     `json:"repeats"`        // runs that version 0.1 discarded because preemption may have disturbed them; otherwise 0
+	ElapsedNS  int64   `json:"elapsed_ns"`              // the wall-clock time of the run
+	RequestsPS float64 `json:"requests_per_s"`          // completed requests per wall-clock second
+	EntriesPS  float64 `json:"entries_per_s"`           // log entries per wall-clock second
+	Events     uint64  `json:"events"`                  // the number of events that the simulator processed
+	CheckNS    int64   `json:"check_ns"`                // the time spent in the isolation checker
+	HeapBytes  uint64  `json:"heap_bytes"`              // the size of the heap
+	Repeats    int     `json:"repeats" former:"absent"` // runs that version 0.1 discarded because preemption may have disturbed them; otherwise 0
 }
 
 // Commit returns the source revision of the program that wrote the file from which the result was read,

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/testutil/released"
 	"interleave/reports"
 	"interleave/reports/render/page"
+	"interleave/reports/result"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
@@ -95,6 +96,13 @@ func FuzzResultFile(f *testing.F) {
 }
 
 func renderAndCompare(text string, baseline []*reports.Result) {
+	// An input gets zeros for the fields that it lacks, since few would otherwise be accepted.
+	var file result.File
+	if json.Unmarshal([]byte(text), &file) == nil {
+		completed, _ := json.Marshal(file)
+		_, _ = reports.ReadJSON(strings.NewReader(text))
+		text = string(completed)
+	}
 	results, err := reports.ReadJSON(strings.NewReader(text))
 	if err != nil {
 		return

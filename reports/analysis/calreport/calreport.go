@@ -22,7 +22,7 @@ type Report struct {
 	// Fitted has every factor that the predictions use, by the name of its cost. A cost without effect has none.
 	Fitted map[string]float64 `json:"fitted"`
 	// Uncertain has the status of each cost that is not known to be within ±10%. Check it before relying on a factor.
-	Uncertain map[string]Status `json:"uncertain"`
+	Uncertain map[string]Status `json:"uncertain" former:"absent"`
 	// Costs has every cost that was to be fitted, whether the data determine it or not.
 	Costs []Cost `json:"costs"`
 	// Accuracy has an entry for each metric that was both measured and predicted in a held-out row, which is one that
@@ -38,7 +38,7 @@ type Report struct {
 	// version 0.12.
 	Facts []string `json:"facts,omitempty"`
 	// MetricKeys are the names of the measured metrics, the most important first. They are set since version 0.12.
-	MetricKeys []string `json:"metrics"`
+	MetricKeys []string `json:"metrics" former:"absent"`
 	// UnusedKeys are the names of the latencies that were measured in rows of the fit, but that the fit did not use.
 	UnusedKeys []string `json:"unused_metrics,omitempty"`
 
@@ -72,7 +72,7 @@ type Cost struct {
 	Status Status  `json:"status"` // how well the rows determine the cost
 	Factor float64 `json:"factor"` // the factor that the predictions use
 	// Uncertain is true unless the status is "determined".
-	Uncertain bool    `json:"uncertain"`
+	Uncertain bool    `json:"uncertain" former:"absent"`
 	Low       float64 `json:"low,omitempty"`  // the lower end of the factor's 95% confidence interval, if it has one
 	High      float64 `json:"high,omitempty"` // the upper end
 	// CollinearWith is the name of the other cost, if the status is "collinear".

@@ -1,6 +1,7 @@
 package calreport
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ func Read(text []byte) (*Report, error) {
 	if r.Unused, err = metricsOf(r.UnusedKeys); err != nil {
 		return nil, fmt.Errorf("unused_metrics: %w", err)
 	}
-	return r, r.validate()
+	return r, cmp.Or(r.validate(), reportjson.CheckComplete(text, r))
 }
 
 func (r *Report) validate() error {

@@ -21,9 +21,13 @@ func TestEveryMetricIsReadByItsKey(t *testing.T) {
 	}
 }
 
-const withoutLabels = `{"format_version": 1, "version": "0.7.0", "costs": [{"name": "cpu", "factor": 2}], "accuracy": {"throughput": {"rows": 1}}, "rows": [
-	{"file_rows": [2], "settings": {"protocol": "2pl", "ops": 2, "keys": 10000000, "2pl.victim": "oldest"}, "measured": {"latency_p50_ns": 1}},
-	{"file_rows": [3], "settings": {"protocol": "occ", "ops": 2, "keys": 10, "rows": "Mine = occ"}, "measured": {"throughput": 1}}]}`
+const withoutLabels = `{"format_version": 1, "version": "0.7.0", "fitted": {"cpu": 2}, "pairs": {"total": 0, "in_order": 0},
+	"costs": [{"name": "cpu", "status": "imprecise", "factor": 2, "settings": {}}],
+	"accuracy": {"throughput": {"rows": 1, "median_error": 0, "mean_error": 0, "largest_error": 0, "bias": 0}}, "rows": [
+	{"file_rows": [2], "settings": {"protocol": "2pl", "ops": 2, "keys": 10000000, "2pl.victim": "oldest"}, "measured": {"latency_p50_ns": 1},
+		"used_for_fit": true, "predicted": {}, "command": ""},
+	{"file_rows": [3], "settings": {"protocol": "occ", "ops": 2, "keys": 10, "rows": "Mine = occ"}, "measured": {"throughput": 1},
+		"used_for_fit": false, "predicted": {}, "command": ""}]}`
 
 func TestReadDerivesWhatAnEarlierReleaseLacks(t *testing.T) {
 	r, err := Read([]byte(withoutLabels))
@@ -43,7 +47,8 @@ func TestReadRefusesADamagedReport(t *testing.T) {
 		{`[2]`, `[]`, "row 1: file_rows is empty"},
 		{`"factor": 2`, `"factor": 0`, "want positive numbers"},
 		{`"factor": 2`, `"factor": 1e200`, "out of range"},
-		{`{"rows": 1}`, `{"rows": 0}`, "accuracy has 1 entries"},
+		{`{"rows": 1,`, `{"rows": 0,`, "accuracy has 1 entries"},
+		{`"median_error": 0, `, ``, "accuracy.throughput.median_error: the field is missing"},
 		{`latency_p50_ns`, `speed`, `metric "speed" is unknown`},
 		{`"rows": [`, `"other": [`, "rows is empty"},
 	} {

@@ -25,7 +25,7 @@ func Read(text []byte) (*Report, error) {
 	}
 	r.SetMetric(m)
 	r.upgrade()
-	return r, r.validate()
+	return r, cmp.Or(r.validate(), reportjson.CheckComplete(text, r))
 }
 
 // upgrade derives the fields that the report of an earlier release lacks.

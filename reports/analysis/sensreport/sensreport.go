@@ -74,8 +74,8 @@ type Row struct {
 
 // Change is the value of one setting or parameter.
 type Change struct {
-	Setting string `json:"setting"` // the name of the setting or parameter
-	Value   string `json:"value"`   // its value under the alternative
+	Setting string `json:"setting"`               // the name of the setting or parameter
+	Value   string `json:"value" former:"absent"` // its value under the alternative
 }
 
 // Assumption is one or more changes to the given settings.

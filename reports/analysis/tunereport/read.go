@@ -23,7 +23,7 @@ func Read(text []byte) (*Report, error) {
 	r.FormatVersion = FormatVersion
 	r.Version = cmp.Or(r.Version, "0.3.0") // the first release that had tune
 	r.Facts = reportjson.FactsOr(r.Facts, r.Version)
-	return r, restore(r)
+	return r, cmp.Or(restore(r), reportjson.CheckComplete(text, r))
 }
 
 // restore validates a decoded report and sets its formatting functions, which JSON omits.

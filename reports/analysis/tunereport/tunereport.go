@@ -21,7 +21,7 @@ const FormatVersion = 1
 
 // Report is the result of all searches.
 type Report struct {
-	FormatVersion int `json:"format_version"` // the version of this format: 1, or absent in release 0.3.0
+	FormatVersion int `json:"format_version" former:"absent"` // the version of this format: 1, or absent in release 0.3.0
 
 	Version     string   `json:"version"`         // the release of Interleave
 	Objective   string   `json:"objective"`       // the name of the metric that is optimized
@@ -33,7 +33,7 @@ type Report struct {
 	Leads       []Lead   `json:"leads,omitempty"` // the comparison of the two best tuned protocols of each scenario
 	// Caveats are the reasons why the values on fresh seeds cannot be taken at face value. A side is a tuned protocol, or
 	// its default if the name begins with "untuned". Reports before version 0.8 lack them.
-	Caveats caveat.List `json:"caveats"`
+	Caveats caveat.List `json:"caveats" former:"absent"`
 	// Facts are the workload, the cluster and the outcome of the checks, in words. They are set since version 0.9.
 	Facts []string `json:"facts,omitempty"`
 }
@@ -110,7 +110,7 @@ type Best struct {
 	// Asynchronous is true if the tuned configuration can lose commits when a region fails.
 	Asynchronous bool `json:"asynchronous,omitempty"`
 	// Lost is the share of requests that the winner gives up (in the worst class) or turns away.
-	Lost float64 `json:"lost_share"`
+	Lost float64 `json:"lost_share" former:"absent"`
 
 	Default Configuration `json:"default"` // the configuration before tuning
 	Tuned   Configuration `json:"tuned"`   // the winner
