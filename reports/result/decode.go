@@ -106,6 +106,9 @@ func (d *resultDecoder) readFile() error {
 		switch name := strings.ToLower(key.String()); name {
 		case "version": // written first, since a newer format may change everything else
 			err := json.UnmarshalDecode(d.json, &d.file.Version)
+			if errors.As(err, new(*json.SemanticError)) { // Other JSON of the program has its release there.
+				return errors.New("version is not the number of a result format")
+			}
 			if d.file.Version > FormatVersion {
 				return fmt.Errorf("%w: version %d: want at most %d; upgrade Interleave to read it", ErrNewerFormat, d.file.Version, FormatVersion)
 			}
