@@ -44,18 +44,18 @@ func orUnknown(i *Interval) Interval {
 	return *i
 }
 
-// Interval is a mean with the half-width of its 95% confidence interval.
+// Interval is a mean with the half-width of its 95% confidence interval. Half is -1 if the run is too short, or unsteady.
 type Interval struct {
-	Mean float64 `json:"mean"`
-	Half float64 `json:"half_width"` // -1 (null in JSON) if the run is too short, or not in steady state
+	Mean float64 `json:"mean"`       // the estimate
+	Half float64 `json:"half_width"` // the half-width of the interval; null if it cannot be estimated
 }
 
 // Known reports whether the half-width is known.
 func (i Interval) Known() bool { return i.Half != stats.NoInterval }
 
 type intervalJSON struct {
-	Mean float64  `json:"mean"`       // the estimate
-	Half *float64 `json:"half_width"` // the half-width of the interval; null if it cannot be estimated
+	Mean float64  `json:"mean"`
+	Half *float64 `json:"half_width"`
 }
 
 // MarshalJSON writes null for an unknown half-width.
