@@ -38,8 +38,7 @@ func TestEditorGivesTheNativeResults(t *testing.T) {
 		page.Eval(fmt.Sprintf("Object.assign(document.getElementById('code'), {value: %q}).dispatchEvent(new Event('input'))", code), nil)
 		p.write("mine.py", page.Download("#download", "mine.py"))
 		page.Click("#whole-test")
-		page.WaitAcrossReloads("document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(document.querySelector('.verdict').innerText)")
-		verdict := page.Text(".verdict")
+		verdict := awaitVerdict(page)
 		p.run(0, words("test ./mine.py"), "mine "+strings.ToLower(verdict))
 
 		page.Click("#compare")
@@ -51,5 +50,21 @@ func TestEditorGivesTheNativeResults(t *testing.T) {
 		}
 		t.Log(title, verdict, page.Text("dialog .digest"))
 		page.Press("Escape")
+	}
+}
+
+// awaitVerdict returns the verdict of the whole test. It waits for one property at a time, because on a busy machine all of them
+// together take longer than the wait after which a page counts as hung.
+func awaitVerdict(page *browser.Page) string {
+	const (
+		verdict = "document.querySelector('.verdict').innerText"
+		isDone  = "document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(" + verdict + ")"
+	)
+	for {
+		var done bool
+		if page.Eval(fmt.Sprintf("(self.seenVerdict = %s, %s)", verdict, isDone), &done); done {
+			return page.Text(".verdict")
+		}
+		page.WaitAcrossReloads(fmt.Sprintf("%s != self.seenVerdict || %s", verdict, isDone))
 	}
 }
