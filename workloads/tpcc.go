@@ -123,7 +123,7 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		w.DecidesKeys = keysAreKnown
 		return newDBx1000TPCC(w, variant, weights)
 	case variantJanus:
-		return newJanusTPCC(w), nil
+		return newJanusTPCC(w, p)
 	}
 	return w, nil
 }

@@ -3,6 +3,7 @@ package workloads
 import (
 	"slices"
 
+	"interleave/internal/base/param"
 	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
@@ -46,10 +47,13 @@ const (
 // janusCustomerIDs counts from 0.
 var janusCustomerIDs = nuRand{a: 1022, x: 0, y: tpccCustomers - 1}
 
-func newJanusTPCC(base *tpcc) *janusTPCC {
+func newJanusTPCC(base *tpcc, p txnproto.Params) (txnproto.Workload, error) {
+	if unit := p.Choice(conflictsName); unit != conflictsColumns && p.Given(conflictsName) {
+		return nil, param.Errorf(conflictsName, "conflicts: %q is not allowed with variant=janus: want columns, or leave it out", unit)
+	}
 	w := &janusTPCC{base}
 	w.plan, w.Body, w.Holds, w.DecidesKeys, w.embedder = w.operations, w.run, w.consistent, keysAreKnown, w
-	return w
+	return w, nil
 }
 
 // Initial implements txnproto.Workload. W_YTD is never updated, and keeps the value of the specification. That tells these rows

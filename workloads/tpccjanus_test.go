@@ -61,6 +61,15 @@ func TestJanusTransactions(t *testing.T) {
 	}
 }
 
+// Otherwise, a result on columns would be labelled as one on rows.
+func TestJanusRefusesWholeRows(t *testing.T) {
+	mustNew(t, "tpcc", map[string]string{"variant": variantJanus, "conflicts": "columns"}, 1)
+	_, err := New("tpcc", map[string]string{"variant": variantJanus, "conflicts": "rows"}, 1)
+	if want := `"rows" is not allowed with variant=janus: want columns`; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
 func TestJanusShardsItemsAndHistory(t *testing.T) {
 	w := newTestJanus(t, "new-order=1,payment=1")
 	counts, histories := map[int]bool{}, map[int64]bool{}
