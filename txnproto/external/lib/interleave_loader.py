@@ -36,6 +36,27 @@ def compile_own(source: bytes, path: str) -> CodeType:
     return code
 
 
+def reuse_generated_code() -> None:
+    """Make dataclass and NamedTuple compile each text once, instead of at every load.
+
+    That would take most of the time of a test. Code objects are immutable, so shards
+    still share nothing.
+    """
+    compiled = functools.lru_cache(1024)(functools.partial(compile, dont_inherit=True))
+
+    def execute(mode: str, text: str, *scopes: dict[str, object]) -> object:
+        return eval(compiled(text, "<string>", mode), *scopes)
+
+    for module, name, replacement in [
+        ("collections", "eval", functools.partial(execute, "eval")),
+        ("dataclasses", "exec", functools.partial(execute, "exec")),
+        ("typing", "compile", compiled),
+        ("annotationlib", "compile", compiled),  # from Python 3.14
+    ]:
+        if module in sys.modules:
+            setattr(sys.modules[module], name, replacement)
+
+
 class Loader:
     """Runs the file anew for each shard, so that shards share no variables."""
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import NoReturn, Protocol
 
 from interleave import GRANTED, Answer, Controller, Op, Txn, _effect, _effects, _Shard
-from interleave_loader import Loader
+from interleave_loader import Loader, reuse_generated_code
 from interleave_tracer import Tracer, is_own
 
 OPTIONAL = ["prepare", "scan", "recover", "receive", "reset"]
@@ -58,6 +58,7 @@ class Server:
 
     def declare(self, loader: Loader) -> None:
         cls = loader.load()
+        reuse_generated_code()
         self.create(cls, None)  # Its constructor declares the parameters and the reasons.
         _effects[:] = [line for line in _effects if line.startswith((b"param ", b"reason "))]
         for name, value in cls._declared.items():
