@@ -157,7 +157,7 @@ func (e *Execution) allows(s Step) bool {
 	case s.Kind == StepDeliver:
 		return e.nextMessage(s) >= 0
 	default:
-		return s.Txn == 0 || e.txns[s.Txn-1].allows(s)
+		return s.Txn == 0 || e.txns[s.Txn-1].allows(s.Kind, s.Shard, s.Earlier)
 	}
 }
 
@@ -251,7 +251,7 @@ func (e *Execution) nextToComplete() (Step, bool) {
 	}
 	for _, kind := range []StepKind{StepAbort, StepCommit, StepOp} {
 		for _, t := range e.txns[e.over:] {
-			if step := (Step{Kind: kind, Txn: t.number}); t.aborted() == (kind == StepAbort) && t.allows(step) {
+			if step := (Step{Kind: kind, Txn: t.number}); t.aborted() == (kind == StepAbort) && t.allows(kind, 0, 0) {
 				return step, true
 			}
 		}

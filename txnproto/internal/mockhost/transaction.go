@@ -34,12 +34,13 @@ type transaction struct {
 
 func (t *transaction) aborted() bool { return t.a != nil && t.a.Outcome == txnproto.Aborted }
 
-func (t *transaction) allows(s Step) bool {
+// allows takes the fields of a Step, which is too large to copy for every step that could come next.
+func (t *transaction) allows(kind StepKind, shard txnproto.ShardID, earlier int) bool {
 	if t.a == nil {
-		return len(t.ops) > 0 && (s.Kind == StepOp || s.Kind == StepBegin || s.Kind == StepRetry && t.mayRetry(s.Earlier))
+		return len(t.ops) > 0 && (kind == StepOp || kind == StepBegin || kind == StepRetry && t.mayRetry(earlier))
 	}
-	b := t.a.branches[s.Shard]
-	switch s.Kind {
+	b := t.a.branches[shard]
+	switch kind {
 	case StepOp:
 		return t.next < len(t.ops) && (!t.isBusy() || t.mayPipeline()) && (!t.aborted() || t.mayArriveLate())
 	case StepCommit:
@@ -52,14 +53,14 @@ func (t *transaction) allows(s Step) bool {
 	case StepDecide:
 		return t.committing && t.a.Outcome == txnproto.Undecided && t.hasAllVotes()
 	case StepFlush:
-		return t.committing && t.nextWrite(s.Shard) >= 0 && (b.isIdle() || b == nil && !t.aborted())
+		return t.committing && t.nextWrite(shard) >= 0 && (b.isIdle() || b == nil && !t.aborted())
 	case StepPrepare:
-		return t.committing && t.nextWrite(s.Shard) < 0 && b.isIdle() && !b.left
+		return t.committing && t.nextWrite(shard) < 0 && b.isIdle() && !b.left
 	case StepInstall, StepFinish:
 		if b == nil {
-			return s.Kind == StepFinish && t.mayFinishUnasked(s.Shard)
+			return kind == StepFinish && t.mayFinishUnasked(shard)
 		}
-		return b.stage != ended && t.mayEnd(s, b)
+		return b.stage != ended && t.mayEnd(kind, shard, b)
 	default:
 		return false
 	}
@@ -71,18 +72,16 @@ func (t *transaction) eachAllowed(earlier int, visit func(Step)) {
 	if !t.committing && !t.aborted() { // This only saves time.
 		last = StepAbandon
 	}
-	s := Step{Txn: t.number}
 	for kind := range last + 1 {
-		s.Kind, s.Earlier, s.Shard = kind, 0, 0
-		shards := 1
+		shards, retried := 1, 0
 		if kind == StepRetry {
-			s.Earlier = earlier
+			retried = earlier
 		} else if kind >= StepFlush {
 			shards = len(t.e.Shards)
 		}
-		for ; int(s.Shard) < shards; s.Shard++ {
-			if t.allows(s) {
-				visit(s)
+		for shard := range txnproto.ShardID(shards) {
+			if t.allows(kind, shard, retried) {
+				visit(Step{Kind: kind, Txn: t.number, Earlier: retried, Shard: shard})
 			}
 		}
 	}
@@ -104,7 +103,7 @@ func (t *transaction) mayPipeline() bool {
 // mayFinishUnasked reports whether an abort can overtake the attempt's first operation on a shard, while that waits for a
 // CPU. The controller then gets only the finish.
 func (t *transaction) mayFinishUnasked(shard txnproto.ShardID) bool {
-	return t.aborted() && t.allows(Step{Kind: StepOp}) && t.e.ShardOf(t.ops[t.next].Key).id == shard
+	return t.aborted() && t.allows(StepOp, 0, 0) && t.e.ShardOf(t.ops[t.next].Key).id == shard
 }
 
 func (t *transaction) mayRetry(earlier int) bool {
@@ -138,18 +137,18 @@ func (t *transaction) hasAllVotes() bool {
 }
 
 // mayEnd applies the order of a shard's log: commits are installed in that order, and then finished in it.
-func (t *transaction) mayEnd(s Step, b *branch) bool {
+func (t *transaction) mayEnd(kind StepKind, shard txnproto.ShardID, b *branch) bool {
 	if b.left || t.aborted() {
-		return s.Kind == StepFinish
+		return kind == StepFinish
 	}
-	before := t.e.Shards[s.Shard].log
+	before := t.e.Shards[shard].log
 	if b.logged {
 		before = before[:slices.Index(before, b)]
 	}
 	switch {
 	case t.a.Outcome != txnproto.Committed:
 		return false
-	case s.Kind == StepFinish:
+	case kind == StepFinish:
 		return len(before) == 0
 	default:
 		return !b.visible && !slices.ContainsFunc(before, func(other *branch) bool { return !other.visible })
@@ -166,8 +165,8 @@ func (t *transaction) nextOfCommit() (Step, bool) {
 	}
 	for _, kind := range []StepKind{StepFlush, StepPrepare, StepDecide, StepFinish} {
 		for _, shard := range t.e.Shards {
-			if s := (Step{Kind: kind, Txn: t.number, Shard: shard.id}); t.allows(s) {
-				return s, true
+			if t.allows(kind, shard.id, 0) {
+				return Step{Kind: kind, Txn: t.number, Shard: shard.id}, true
 			}
 		}
 	}
