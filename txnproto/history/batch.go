@@ -156,7 +156,7 @@ func (b *batch) placeWrites() {
 	versions.packed = make([]uint64, buckets.total+keys)
 	versions.writer = make([]uint32, buckets.total+keys)
 	next := uint32(0)
-	scratch := make([]uint32, 1<<buckets.shift)
+	scratch := make([]uint32, min(keys, 1<<buckets.shift))
 	for i := range buckets.fill {
 		lo, hi := buckets.positions(i)
 		next = b.placeBucket(buckets.bucket(b.accesses, i), versions.keys.firstIDFrom(lo), versions.keys.firstIDFrom(hi), next, scratch)
