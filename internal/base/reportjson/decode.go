@@ -95,6 +95,8 @@ func problemOf(e *json.SemanticError) string {
 		return fmt.Sprintf("the %s is out of range", found)
 	case e.JSONKind == jsontext.KindString && e.Err != nil: // The type has refused the text, and says why.
 		return input.Printable(e.Err.Error())
+	case e.GoType == nil:
+		return "unexpected " + found
 	default:
 		return fmt.Sprintf("unexpected %s: want %s", found, allowed(e.GoType))
 	}
