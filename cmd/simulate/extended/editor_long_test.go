@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/cmd/internal/weblink"
 	"interleave/internal/testutil/browser"
@@ -53,18 +54,12 @@ func TestEditorGivesTheNativeResults(t *testing.T) {
 	}
 }
 
-// awaitVerdict returns the verdict of the whole test. It waits for one property at a time, because on a busy machine all of them
-// together take longer than the wait after which a page counts as hung.
+// awaitVerdict returns the verdict of the whole test. Only the timeout of go test limits the wait, because Chromium runs a page
+// at a low priority, and on a busy machine one property can take many minutes.
 func awaitVerdict(page *browser.Page) string {
-	const (
-		verdict = "document.querySelector('.verdict').innerText"
-		isDone  = "document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(" + verdict + ")"
-	)
-	for {
-		var done bool
-		if page.Eval(fmt.Sprintf("(self.seenVerdict = %s, %s)", verdict, isDone), &done); done {
-			return page.Text(".verdict")
-		}
-		page.WaitAcrossReloads(fmt.Sprintf("%s != self.seenVerdict || %s", verdict, isDone))
+	const isDone = "document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(document.querySelector('.verdict').innerText)"
+	for done := false; !done; page.Eval(isDone, &done) {
+		time.Sleep(time.Second)
 	}
+	return page.Text(".verdict")
 }
