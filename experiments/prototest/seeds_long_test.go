@@ -20,6 +20,11 @@ import (
 	_ "interleave/txnproto/protocols"
 )
 
+func TestMain(m *testing.M) {
+	defer external.Close()
+	m.Run()
+}
+
 // TestExplorerHasNoFalseAlarms has the properties that need no simulation.
 func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
 	for _, p := range txnproto.Protocols() {
@@ -29,31 +34,52 @@ func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
 	}
 }
 
-func TestStartersAndExamplesPassOnEverySeed(t *testing.T) {
-	for _, program := range []string{"python3", "javac", "c++"} {
+// The files take over an hour of CPU time. As three tests, each has its own timeout and its own entry in the test cache.
+
+func TestStartersPassOnEverySeed(t *testing.T) {
+	needs(t, "python3", "javac", "c++")
+	filesPassOnEverySeed(t, writeStarters(t))
+}
+
+func TestExamplesPassOnEverySeed(t *testing.T) {
+	filesPassOnEverySeed(t, pythonFiles(t, "../../examples/python"))
+}
+
+func TestCorrectProtocolsPassOnEverySeed(t *testing.T) {
+	filesPassOnEverySeed(t, pythonFiles(t, "../../cmd/simulate/extended/testdata/correct"))
+}
+
+func needs(t *testing.T, programs ...string) {
+	for _, program := range programs {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed: scripts/check-all long installs it on Debian", program)
 		}
 	}
-	examples, _ := filepath.Glob("../../examples/python/*.py")
-	correct, _ := filepath.Glob("../../cmd/simulate/extended/testdata/correct/*.py")
-	if len(examples) == 0 || len(correct) == 0 {
-		t.Fatalf("found %d examples and %d correct protocols, want some of each", len(examples), len(correct))
+}
+
+func pythonFiles(t *testing.T, dir string) []string {
+	needs(t, "python3")
+	files, _ := filepath.Glob(dir + "/*.py")
+	if len(files) == 0 {
+		t.Fatalf("%s has no protocols", dir)
 	}
-	starters := writeStarters(t)
-	t.Cleanup(external.Close)
-	for _, file := range slices.Concat(starters, examples, correct) {
-		if _, err := external.Load([]string{file}, nil); err != nil { // One at a time, because two have the same name.
-			t.Fatal(err)
-		}
+	return files
+}
+
+func filesPassOnEverySeed(t *testing.T, files []string) {
+	earlier := protofile.Loaded()
+	if _, err := external.Load(files, nil); err != nil {
+		t.Fatal(err)
+	}
+	loaded := slices.DeleteFunc(slices.Clone(protofile.Loaded()), func(f *protofile.File) bool { return slices.Contains(earlier, f) })
+	if len(loaded) != len(files) {
+		t.Fatalf("%d files gave %d protocols", len(files), len(loaded))
 	}
 	shards := map[string]int{"cautious": 1, "detector": 1}
-	for _, p := range txnproto.Protocols() {
-		if protofile.Named(p.Name) != nil {
-			// The other properties that can fail draw nothing.
-			passesOnEverySeed(t, p, property.Scope{Shards: shards[p.Name]},
-				"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", propertyFuzz)
-		}
+	for _, file := range loaded {
+		// The other properties that can fail draw nothing.
+		passesOnEverySeed(t, txnproto.MustProtocol(file.Name), property.Scope{Shards: shards[file.Name]},
+			"single-transaction", "larger-schedules", "no-false-conflicts", "random-runs", "recovery", propertyFuzz)
 	}
 }
 
