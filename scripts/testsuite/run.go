@@ -10,10 +10,28 @@ import (
 	"sync"
 )
 
-// run tests the given number of packages at a time, and reports whether all have passed. It writes the output of a
-// package in one piece.
+// run reports whether all tests have passed.
 func (s suite) run(selections []selection, parallel int, w io.Writer) bool {
 	s.compile(selections)
+	shared, alone := s.setApart(selections)
+	passed := s.runEach(shared, parallel, w)
+	return s.runEach(alone, 1, w) && passed
+}
+
+func (s suite) setApart(selections []selection) (shared, alone []selection) {
+	for _, selected := range selections {
+		if selected.dir == s.alone {
+			alone = append(alone, selected)
+		} else {
+			shared = append(shared, selected)
+		}
+	}
+	return shared, alone
+}
+
+// runEach tests the given number of packages at a time, and reports whether all have passed. It writes the output of a
+// package in one piece.
+func (s suite) runEach(selections []selection, parallel int, w io.Writer) bool {
 	var (
 		running sync.WaitGroup
 		slots   = make(chan struct{}, parallel)

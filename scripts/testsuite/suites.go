@@ -17,15 +17,21 @@ type suite struct {
 	// separate are the packages whose tests take minutes each. Each test gets its own go command, so that they share the CPUs
 	// evenly, and a failure leaves the others in the test cache.
 	separate []string
+	// alone is a package that runs last, and beside no other. Its tests keep a pair of processes taking turns on each CPU, which takes
+	// twice the CPU time if they share it.
+	alone string
 }
 
 // With the same build tags, the linters, the slow suite and the long suite share their compiled packages.
 const allTags = "slow,long"
 
 var suites = []suite{
-	{"slow", "-tags=" + allTags, "40m", isSlow, nil},
-	{"long", "-tags=" + allTags, "90m", isLong, []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./experiments/prototest", "./txnproto/conformance/suite"}},
-	{"race", "-race", "20m", isConcurrent, nil},
+	{name: "slow", buildFlag: "-tags=" + allTags, timeout: "40m", has: isSlow},
+	{
+		name: "long", buildFlag: "-tags=" + allTags, timeout: "90m", has: isLong, alone: "./experiments/prototest",
+		separate: []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./experiments/prototest", "./txnproto/conformance/suite"},
+	},
+	{name: "race", buildFlag: "-race", timeout: "20m", has: isConcurrent},
 }
 
 func suiteNamed(name string) (suite, error) {

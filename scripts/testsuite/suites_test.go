@@ -103,6 +103,19 @@ func TestLongestTestsRunSeparately(t *testing.T) {
 	}
 }
 
+func TestProtocolsInFilesRunAlone(t *testing.T) {
+	all := []selection{{"./experiments/prototest", []string{"TestA"}}, {"./sim", []string{"TestB"}}}
+	for name, want := range map[string]string{
+		"long": "[{./sim [TestB]}] [{./experiments/prototest [TestA]}]",
+		"slow": "[{./experiments/prototest [TestA]} {./sim [TestB]}] []",
+	} {
+		s, err := suiteNamed(name)
+		if got := fmt.Sprint(s.setApart(all)); err != nil || got != want {
+			t.Errorf("%s: got %s (%v), want %s", name, got, err, want)
+		}
+	}
+}
+
 func TestRaceSuiteHasTheConcurrentTests(t *testing.T) {
 	got := listed(t, "race", map[string]string{
 		"a/a.go":            "package a\nfunc f() {\n\tgo g()\n}",
