@@ -4,6 +4,7 @@ package sim_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/internal/base/param"
@@ -36,7 +37,8 @@ func (p paramProbe) otherContexts(all []paramProbe) []string {
 }
 
 // TestNoSettingIsIgnoredSilentlyOrRefusedWrongly checks the conditions that parameters declare. Wherever a note says that a
-// value has no effect, the run must be the same without it, and a sweep must keep both runs.
+// value has no effect, the run must be the same without it, and a sweep must keep both runs, unless the workload cannot do
+// what the other value says.
 func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
 	all, cache := paramProbes(), resultCache{}
 	for _, p := range slices.DeleteFunc(slices.Clone(all), func(p paramProbe) bool { return !param.IsConditional(&p.Param) }) {
@@ -52,6 +54,13 @@ func TestNoSettingIsIgnoredSilentlyOrRefusedWrongly(t *testing.T) {
 					continue
 				}
 				runs, notes, err := p.expand(context + " " + p.assign(p.Name, p.Default+","+p.to))
+				// The variant janus is always on columns. A second run would be the same one, labelled as one on rows.
+				if p.owner == "tpcc" && p.Name == "conflicts" && strings.Contains(context, "variant=janus") {
+					if err == nil || !strings.Contains(err.Error(), `"rows" is not allowed with variant=janus`) {
+						t.Errorf("a sweep with %q has %d runs (%v): want rows to be refused", context, len(runs), err)
+					}
+					continue
+				}
 				// Only a former default is noted alone, although a sweep of it selects the value that it requires.
 				selects := len(runs) == 2 && p.Requires.Param != "" && runs[0].Param[p.owner+"."+p.Requires.Param] == p.Requires.Value
 				if len(runs) != 2 || !p.isNamedIn(notes) && !selects {
