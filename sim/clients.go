@@ -67,12 +67,33 @@ func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.
 		case err != nil:
 			return next, err
 		case best != nil && !improves(next, best):
-			return best, nil
+			return tryManyClients(ctx, s, opt, best, next)
 		case !mayGrow || !mayLackClients(next, s.CPUWakeup > 0):
 			return next, nil
 		}
 		best = next
 	}
+}
+
+// tryManyClients returns a run with far more clients than last if that sustains a load which best narrowly fails, and otherwise
+// best. Near the capacity, one doubling gains less than the noise of a short run, although several together close the gap.
+// They are made at once, because the runs between them are the slowest to decide. A run that still falls behind is
+// discarded: its many clients let easy requests overtake contended ones, so its throughput overstates the capacity.
+func tryManyClients(ctx context.Context, s spec.Run, opt Options, best, last *reports.Result) (*reports.Result, error) {
+	const withinReach, doublings = 0.75, 4
+	clients := last.Settings().Clients
+	if steady.Of(best).Sustained() || last.Throughput < float64(withinReach*s.Rate) ||
+		!canDouble(s, clients) || !mayLackClients(last, s.CPUWakeup > 0) {
+		return best, nil
+	}
+	for i := 0; i < doublings && canDouble(s, clients); i++ {
+		clients *= 2
+	}
+	many, err := runUnder(ctx, s, opt, load{clients: clients})
+	if err != nil || improves(many, best) && (many.Verdict.Failed() || steady.Of(many).Sustained()) {
+		return many, err
+	}
+	return best, nil
 }
 
 // canDouble reports whether s could use twice the given number of clients.

@@ -26,7 +26,7 @@ func (r *Run) RaiseClients(clients int) {
 func addClientsField() Field {
 	return boolField(Field{
 		Name: addClientsName, Group: groupClients, single: true, load: true,
-		Help: "double the clients of an open loop while their number is its bottleneck; true by default unless that number is given",
+		Help: "raise the clients of an open loop while their number is its bottleneck; true by default unless that number is given",
 	}, func(r *Run) *bool { return &r.AddClients })
 }
 
