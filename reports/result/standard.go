@@ -18,7 +18,7 @@ type Response struct {
 	Class   string `json:"class"`    // the transaction class
 	P90NS   int64  `json:"p90_ns"`   // its p90 latency
 	LimitNS int64  `json:"limit_ns"` // the benchmark's limit for that latency
-	OK      bool   `json:"ok"`       // whether the limit is met; also true without commits
+	OK      bool   `json:"ok"`       // whether the limit is met; a request that is given up, or unfinished and older than the limit, misses it; true without any such request or commit
 }
 
 // SetStandard computes the metrics that the workload's benchmark defines.
@@ -31,8 +31,14 @@ func (r *Result) SetStandard(s txnproto.Standard) {
 	}
 	for i, limit := range s.Limits {
 		k := &r.Classes[i]
-		// If over a tenth of the requests are abandoned, the 90th percentile is among them.
-		met := k.Latency.P90NS <= int64(limit) && 9*k.Abandoned() <= k.Committed+k.RolledBack
+		missed := k.GivenUp
+		for _, b := range r.unfinishedAges(k) {
+			if b.Max() > int64(limit) {
+				missed += b.Count
+			}
+		}
+		// If over a tenth of the requests have no response in time, the 90th percentile is among them.
+		met := k.Latency.P90NS <= int64(limit) && 9*missed <= k.Committed+k.RolledBack
 		out.Responses = append(out.Responses, Response{k.Name, k.Latency.P90NS, int64(limit), met})
 	}
 	r.Standard = out

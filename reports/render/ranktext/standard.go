@@ -14,7 +14,7 @@ import (
 
 // Standard states the metrics that the workload's benchmark defines, in one or two sentences.
 func Standard(c *rank.Comparison) string {
-	var rates, late []string
+	var rates, late, unknown []string
 	var ranked, bounds []float64
 	counts := ""
 	for i := range c.Configurations {
@@ -37,12 +37,7 @@ func Standard(c *rank.Comparison) string {
 				ranked = append(ranked, rate)
 			}
 			rates = append(rates, v.Name+layout.NoBreak+prose.MarkUnsteady(v.Unsteady(), units.Rate(rate)))
-			for _, r := range v.Runs {
-				if l := lateClasses(r.Standard); l != "" {
-					late = append(late, v.Name+" ("+l+")")
-					break
-				}
-			}
+			late, unknown = appendClasses(late, v, isLate), appendClasses(unknown, v, lacksLatency)
 		}
 	}
 	if counts == "" {
@@ -58,27 +53,46 @@ func Standard(c *rank.Comparison) string {
 		}
 		text += units.Rate(slices.Min(ranked)) + " to " + units.Rate(slices.Max(ranked))
 	}
-	switch {
-	case late == nil:
-		text += ". All p90 latency limits are met."
-	case len(late) <= named:
-		text += ". Over the p90 latency limit: " + strings.Join(late, ", ") + "."
-	default:
-		text += ". Over the p90 latency limit in " + strconv.Itoa(len(late)) + " of " + strconv.Itoa(len(rates)) + " configurations."
+	which := func(variants []string) string {
+		if len(variants) <= named {
+			return ": " + strings.Join(variants, ", ") + "."
+		}
+		return " in " + strconv.Itoa(len(variants)) + " of " + strconv.Itoa(len(rates)) + " configurations."
 	}
-	return text
+	switch {
+	case late != nil:
+		return text + ". Over the p90 latency limit" + which(late)
+	case unknown != nil:
+		return text + ". No p90 latency to compare with the limit" + which(unknown)
+	default:
+		return text + ". All p90 latency limits are met."
+	}
 }
 
-// lateClasses names the classes that exceed the benchmark's limit on response time.
-func lateClasses(s *result.Standard) string {
-	if s == nil {
-		return ""
-	}
-	var names []string
-	for _, x := range s.Responses {
-		if !x.OK {
-			names = append(names, x.Class)
+func isLate(_ *result.Result, x result.Response) bool { return !x.OK }
+
+// lacksLatency reports whether a class has requests, none of which has got a response.
+func lacksLatency(r *result.Result, x result.Response) bool {
+	return slices.ContainsFunc(r.Classes, func(k result.Class) bool {
+		return k.Name == x.Class && k.Requests() > 0 && k.Committed+k.RolledBack == 0
+	})
+}
+
+// appendClasses appends the name of a variant with its classes that match, in the first run that has any.
+func appendClasses(texts []string, v *rank.Variant, matches func(*result.Result, result.Response) bool) []string {
+	for _, r := range v.Runs {
+		if r.Standard == nil {
+			continue
+		}
+		var names []string
+		for _, x := range r.Standard.Responses {
+			if matches(r, x) {
+				names = append(names, x.Class)
+			}
+		}
+		if names != nil {
+			return append(texts, v.Name+" ("+strings.Join(names, ", ")+")")
 		}
 	}
-	return strings.Join(names, ", ")
+	return texts
 }

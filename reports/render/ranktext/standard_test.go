@@ -1,0 +1,28 @@
+package ranktext
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/reports/analysis/rank"
+	"interleave/reports/result"
+	"interleave/reports/result/fake"
+	"interleave/txnproto"
+)
+
+func TestNoLimitIsMetWithoutAResponse(t *testing.T) {
+	for want, class := range map[string]result.Class{
+		"All p90 latency limits are met.":                         {}, // The mix leaves it out.
+		"No p90 latency to compare with the limit: 2pl (orders).": {Unfinished: 1},
+		"Over the p90 latency limit: 2pl (orders).":               {GivenUp: 1},
+	} {
+		r := fake.Run("digest", 100, 1)
+		class.Name = "orders"
+		r.Classes = []result.Class{class}
+		r.SetStandard(txnproto.Standard{Counts: "orders", Limits: []time.Duration{time.Second}})
+		if got := Standard(rank.Arrange(rank.By{}, []*result.Result{r})); !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want it to end with %q", got, want)
+		}
+	}
+}
