@@ -37,7 +37,12 @@ func (c *Comparison) Region(standings []Standing, brief bool) (r Region) {
 		}
 		var spans [][]dimension.Value
 		for axis, side := range b {
-			if values := c.Along(axis); side.to-side.from < len(values) {
+			values := c.Along(axis)
+			all, isUnset := span{0, len(values)}, side.to-side.from == 1 && values[side.from].Text == ""
+			if isUnset && s.isImplied(b, axis) { // Another setting of the box keeps this one from applying.
+				b[axis] = all
+			}
+			if b[axis] != all {
 				spans = append(spans, values[side.from:side.to])
 			}
 		}
@@ -61,6 +66,13 @@ func (b box) has(place []int) bool {
 type boxSearch struct {
 	places  [][]int
 	weights []int
+}
+
+// isImplied reports whether a box would have the same configurations without its bounds on one setting.
+func (s boxSearch) isImplied(b box, axis int) bool {
+	wider := slices.Clone(b)
+	wider[axis] = span{0, len(s.places)}
+	return !slices.ContainsFunc(s.places, func(place []int) bool { return wider.has(place) && !b.has(place) })
 }
 
 // best grows a box from each configuration with a positive weight, one setting at a time, and returns the heaviest.

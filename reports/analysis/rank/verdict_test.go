@@ -73,3 +73,15 @@ func TestRegion(t *testing.T) {
 		t.Errorf("scattered cells have the region %s", got)
 	}
 }
+
+// Under the variant b, the parameter does not apply. Its absence then says nothing that the variant does not.
+func TestRegionLeavesOutASettingThatCannotApply(t *testing.T) {
+	c := compare(
+		run(`a workload-param={"variant":"a","conflicts":"rows"}`, 0), run(`a workload-param={"variant":"a","conflicts":"columns"}`, 0),
+		run(`a workload-param={"variant":"b"}`, 1),
+	).Conclusion()
+	r := c.Region(slices.DeleteFunc(c.Standings, func(s Standing) bool { return s.Variants[0].Value.Mean == 0 }), false)
+	if box := r.Boxes[0]; len(box) != 1 || box[0][0].Text != "b" || !r.Exact {
+		t.Errorf("the region is %v, want exactly the variant b", r)
+	}
+}
