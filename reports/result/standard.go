@@ -18,7 +18,7 @@ type Response struct {
 	Class   string `json:"class"`    // the transaction class
 	P90NS   int64  `json:"p90_ns"`   // its p90 latency
 	LimitNS int64  `json:"limit_ns"` // the benchmark's limit for that latency
-	OK      bool   `json:"ok"`       // whether the limit is met; a request that is given up, or unfinished and older than the limit, misses it; true without any such request or commit
+	OK      bool   `json:"ok"`       // whether the requests of the window meet the limit; one that is rejected, given up, or unfinished and older than the limit misses it; true without requests
 }
 
 // SetStandard computes the metrics that the workload's benchmark defines.
@@ -31,7 +31,7 @@ func (r *Result) SetStandard(s txnproto.Standard) {
 	}
 	for i, limit := range s.Limits {
 		k := &r.Classes[i]
-		missed := k.GivenUp
+		missed := k.GivenUp + uint64(r.rejectedOf(k))
 		for _, b := range r.unfinishedAges(k) {
 			if b.Max() > int64(limit) {
 				missed += b.Count

@@ -9,6 +9,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/analysis/tally"
 	"interleave/reports/render/label"
@@ -176,8 +177,11 @@ func (t runTables) standards() string {
 		cells := append(t.Label(r), prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Standard.PerMinute)))
 		for i, x := range r.Standard.Responses {
 			text := prose.OrDash(r.Classes[i].Committed, units.Time(x.P90NS))
-			if !x.OK {
+			switch {
+			case x.P90NS > x.LimitNS:
 				text += " (over)"
+			case gate.JudgeResponse(x, r) == gate.Missed:
+				text += " (over: unserved)"
 			}
 			cells = append(cells, text)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -37,7 +38,7 @@ func Standard(c *rank.Comparison) string {
 				ranked = append(ranked, rate)
 			}
 			rates = append(rates, v.Name+layout.NoBreak+prose.MarkUnsteady(v.Unsteady(), units.Rate(rate)))
-			late, unknown = appendClasses(late, v, isLate), appendClasses(unknown, v, lacksLatency)
+			late, unknown = appendClasses(late, v, gate.Missed), appendClasses(unknown, v, gate.Inconclusive)
 		}
 	}
 	if counts == "" {
@@ -63,30 +64,21 @@ func Standard(c *rank.Comparison) string {
 	case late != nil:
 		return text + ". Over the p90 latency limit" + which(late)
 	case unknown != nil:
-		return text + ". No p90 latency to compare with the limit" + which(unknown)
+		return text + ". The p90 latency limit is inconclusive" + which(unknown)
 	default:
 		return text + ". All p90 latency limits are met."
 	}
 }
 
-func isLate(_ *result.Result, x result.Response) bool { return !x.OK }
-
-// lacksLatency reports whether a class has requests, none of which has got a response.
-func lacksLatency(r *result.Result, x result.Response) bool {
-	return slices.ContainsFunc(r.Classes, func(k result.Class) bool {
-		return k.Name == x.Class && k.Requests() > 0 && k.Committed+k.RolledBack == 0
-	})
-}
-
-// appendClasses appends the name of a variant with its classes that match, in the first run that has any.
-func appendClasses(texts []string, v *rank.Variant, matches func(*result.Result, result.Response) bool) []string {
+// appendClasses appends the name of a variant with its classes that get a verdict, in the first run that has any.
+func appendClasses(texts []string, v *rank.Variant, verdict gate.Verdict) []string {
 	for _, r := range v.Runs {
 		if r.Standard == nil {
 			continue
 		}
 		var names []string
 		for _, x := range r.Standard.Responses {
-			if matches(r, x) {
+			if gate.JudgeResponse(x, r) == verdict {
 				names = append(names, x.Class)
 			}
 		}

@@ -14,12 +14,12 @@ import (
 func TestNoLimitIsMetWithoutAResponse(t *testing.T) {
 	for want, class := range map[string]result.Class{
 		"All p90 latency limits are met.":                         {}, // The mix leaves it out.
-		"No p90 latency to compare with the limit: 2pl (orders).": {Unfinished: 1},
+		"The p90 latency limit is inconclusive: 2pl (orders).": {Unfinished: 1},
 		"Over the p90 latency limit: 2pl (orders).":               {GivenUp: 1},
 	} {
 		r := fake.Run("digest", 100, 1)
 		class.Name = "orders"
-		r.Classes = []result.Class{class}
+		r.Classes = []result.Class{class, {Name: "others", Committed: r.Committed}}
 		r.SetStandard(txnproto.Standard{Counts: "orders", Limits: []time.Duration{time.Second}})
 		if got := Standard(rank.Arrange(rank.By{}, []*result.Result{r})); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want it to end with %q", got, want)
