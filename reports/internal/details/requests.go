@@ -6,10 +6,10 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
-	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/analysis/tally"
 	"interleave/reports/render/label"
