@@ -13,9 +13,9 @@ import (
 
 func TestNoLimitIsMetWithoutAResponse(t *testing.T) {
 	for want, class := range map[string]result.Class{
-		"All p90 latency limits are met.":                         {}, // The mix leaves it out.
+		"All p90 latency limits are met.":                      {}, // The mix leaves it out.
 		"The p90 latency limit is inconclusive: 2pl (orders).": {Unfinished: 1},
-		"Over the p90 latency limit: 2pl (orders).":               {GivenUp: 1},
+		"Over the p90 latency limit: 2pl (orders).":            {GivenUp: 1},
 	} {
 		r := fake.Run("digest", 100, 1)
 		class.Name = "orders"
