@@ -174,18 +174,47 @@ func TestMissingMethods(t *testing.T) {
 	}
 }
 
+// A quarter of the limit is 1,000 bytes. A timer takes 256 of them, and a message 8 more for each number.
+func TestPendingEventsCountAsMemory(t *testing.T) {
+	const timers = "after 1 5; after 2 5; after 3 5"
+	for reply, exceeds := range map[string]bool{
+		timers:                              false,
+		timers + "; after 4 5":              true,
+		timers + "; cancel 3; after 4 5":    false,
+		"send 0" + strings.Repeat(" 1", 93): false,
+		"send 0" + strings.Repeat(" 1", 94): true,
+		"send 0; " + timers:                 true,
+	} {
+		s := load(t, "method receive", "access => "+reply+"; granted")
+		s.MaxMemory = 1 << 50 // The child itself needs more than 4,000 bytes.
+		s.stop()
+		if err := s.ensureChild(); err != nil || s.child.maxMemory != s.MaxMemory {
+			t.Fatalf("the child has a limit of %v (%v), want that of its program", s.child.maxMemory, err)
+		}
+		s.child.maxMemory = 4000
+		if play := func() { s.play(2, "t1 read 1") }; !exceeds {
+			play()
+		} else if bug := bugOf(t, play); !bug.Hang || !strings.Contains(bug.Text, "pending messages and timers") {
+			t.Errorf("%s: got %+v, want the limit of memory", reply, bug)
+		}
+	}
+}
+
 func TestEndlessCall(t *testing.T) {
-	s := load(t, "", "access => HANG")
+	s := load(t, "", "access 1 read 7 => HANG") // The probe of Load reads another key, or it would wait for the real limit.
+	if err := s.ensureChild(); err != nil {
+		t.Fatal(err)
+	}
 	c := s.child
 	go func() { // It stands in for the supervisor, whose ticks would take ten seconds.
 		for !c.timedOut.Load() {
-			if log := s.log(); strings.Contains(log, "access") {
+			if log := s.log(); strings.Contains(log, "read 7") {
 				c.tick(callLimit)
 			}
 			time.Sleep(time.Millisecond)
 		}
 	}()
-	if bug := bugOf(t, func() { s.play(1, "t1 read 1") }); !bug.Hang || !strings.Contains(bug.Text, "has not replied for 10s") {
+	if bug := bugOf(t, func() { s.play(1, "t1 read 7") }); !bug.Hang || !strings.Contains(bug.Text, "has not replied for 10s") {
 		t.Errorf("got %+v, want a hang", bug)
 	}
 }

@@ -133,6 +133,7 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 	p.run(1, words("test class/py/probe.py --format csv"+quickly), "reached [read, list, variable, write, connect, signal, inspect, data, scratch]")
 }
 
+// Package external tests the limit on pending messages and timers. Here, the time limit of a call could expire first.
 func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 	p := confined(t)
 	want := map[string]string{}
@@ -145,15 +146,9 @@ func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 		p.put("class/"+student+".py", strings.Replace("import mmap, os, time\n"+p.read("mine.py"), "        queue = self", "        "+c[0]+"\n        queue = self", 1))
 		want[student] = c[1]
 	}
-	p.put("class/sender.py", p.read("mine.py"))
-	p.edit("class/sender.py", "    def finish", "    def receive(self, shard, numbers): pass\n    def finish", "        queue = self",
-		"        [channel] = [o for o in __import__('gc').get_objects() if type(o).__name__ == 'Channel']\n"+
-			"        while self.shards > 1: channel.write_to_pipe(b'send %d' % (not self.shard) + b' 1' * 9999 + b'\\n')\n        queue = self")
-	p.put("class/timers.cpp", "#include <cstdio>\n"+`int main() { std::puts("interleave 1\nready"); std::fflush(stdout); for (long i = 0;; i++) std::printf("after %ld 1\n", i); }`,
-		"class/compiler.cpp", "#define A(x) x x x x x x x x x x\n#define B(x) A(A(A(A(x))))\nlong v = 0 B(B(+1));\nint main() {}",
+	p.put("class/compiler.cpp", "#define A(x) x x x x x x x x x x\n#define B(x) A(A(A(A(x))))\nlong v = 0 B(B(+1));\nint main() {}",
 		"class/daemon.cpp", "#include <cstdio>\n#include <unistd.h>\n"+`int main() { if (!fork()) { setsid(); sleep(600); } std::puts("error mine"); }`)
-	want["timers"], want["compiler"], want["daemon"] = "pending messages and timers", "does not compile", "mine"
-	want["sender"] = want["timers"]
+	want["compiler"], want["daemon"] = "does not compile", "mine"
 	grades := p.grades(1, words("test class --out grades --schedules 20 --waive fuzz,random-runs"))
 	for student, reason := range want {
 		if g := grades[student]; !strings.Contains(g.Reason, reason) {
