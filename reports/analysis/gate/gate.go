@@ -115,9 +115,22 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 		return outcome.ShortWindow
 	case open, omitsClients, float64(stuck) > tail*float64(k.Requests()): // The queue of an open loop has no limit.
 		return unsettled
+	case isLatency && unsettled != 0 && float64(outlasting(r, k)) > tail*float64(k.Requests()):
+		return unsettled
 	default:
 		return 0
 	}
+}
+
+// outlasting returns the number of unfinished requests that have lasted for over half of the run. In a run that is too short
+// for any request to be late, only they show that the committed ones are the fast ones.
+func outlasting(r *result.Result, k *result.Class) uint64 {
+	_, unfinished := r.Histograms(k)
+	return longerThan(float64(r.WarmupNS+r.WindowNS)/2, unfinished).Count()
+}
+
+func longerThan(ns float64, h percentile.Histogram) percentile.Histogram {
+	return slices.DeleteFunc(h, func(b percentile.Bucket) bool { return float64(b.Max()) <= ns })
 }
 
 // mayExceedCapacity reports whether an open loop looks steady, but has too few requests to show that it keeps up. Its queue
@@ -161,7 +174,7 @@ func failedRefute(c metric.Comparison, r *result.Result) bool {
 	}
 	committed, _ := r.Histograms(r.MeasuredClass(c.Metric.Class))
 	all := committed.Count()
-	slow := slices.DeleteFunc(committed, func(b percentile.Bucket) bool { return float64(b.Max()) <= resolution*c.Bound })
+	slow := longerThan(resolution*c.Bound, committed)
 	return all > 0 && failed+float64((1-failed)*stats.Ratio(slow.Count(), all)) > (100-p)/100+roundingError
 }
 
@@ -172,7 +185,7 @@ func unfinishedRefute(c metric.Comparison, r *result.Result) bool {
 		return false
 	}
 	committed, unfinished := r.Histograms(r.MeasuredClass(c.Metric.Class))
-	unfinished = slices.DeleteFunc(unfinished, func(b percentile.Bucket) bool { return float64(b.Max()) <= c.Bound })
+	unfinished = longerThan(c.Bound, unfinished)
 	all := percentile.Merge(committed, unfinished)
 	switch p, isPercentile := metric.ParsePercentile(c.Metric.Name); {
 	case len(unfinished) == 0:

@@ -46,6 +46,15 @@ func rejects(n uint64) func(*result.Result) {
 	}
 }
 
+// notYetLate gives the unfinished requests an age, which is below the threshold of lateness.
+func notYetLate(age int64) func(*result.Result) {
+	return func(r *result.Result) {
+		*r.Starvation = result.Starvation{Rule: result.RuleOvertaken}
+		r.OldestNS, r.StarvedCount, r.Starved, r.Classes[0].Starved = age, 0, 0, 0
+		r.Classes[0].UnfinishedHistogram = percentile.Of(slices.Repeat([]int64{age}, int(r.Unfinished))...).Encode()
+	}
+}
+
 // outageUntil gives a run an outage of one second.
 func outageUntil(end int64) func(*result.Result) {
 	return func(r *result.Result) {
@@ -70,6 +79,10 @@ func TestJudge(t *testing.T) {
 			"p50<20ms": Met, "p99<9s": Missed, "p99<11s": Inconclusive, "mean<200ms": Missed, "mean<220ms": Inconclusive,
 			"max<9s": Missed, "starved<5%": Inconclusive,
 		}},
+		"a fifth have waited for most of the run": {run("", 400, 100, trend, notYetLate(5100*ms)), map[string]Verdict{
+			"p50<20ms": Met, "p90<1m": Inconclusive, "mean<1m": Inconclusive, "p90<5s": Missed,
+		}},
+		"a fifth have waited for less": {run("", 400, 100, trend, notYetLate(4900*ms)), map[string]Verdict{"p90<1m": Met, "mean<1m": Met}},
 		"open and unstable": {run(`,"rate":200`, 1000, 1000, growing), map[string]Verdict{
 			"failed<1%": Inconclusive, "turned_away=0": Inconclusive, "given_up/commit<1": Inconclusive, "oldest_unfinished<1h": Missed, "throughput<1k/s": Met,
 		}},

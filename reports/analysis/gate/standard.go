@@ -20,8 +20,5 @@ func JudgeResponse(x result.Response, r *result.Result) Verdict {
 		return Inconclusive
 	}
 	verdict, _ := Judge(bound, r)
-	if r.WindowNS < x.LimitNS && 10*k.Unfinished > k.Requests() { // The p90 is among requests that have had no time to miss the limit.
-		return max(verdict, Inconclusive)
-	}
 	return verdict
 }
