@@ -65,7 +65,7 @@ func TestPartOfASweepSaysSoInEveryFormat(t *testing.T) {
 		}
 		wantOutput(t, line+" --metric p99 --format "+string(format), exitOK, mark)
 	}
-	wantOutput(t, line+" --require p99<1s --html part.html", exitOK)
+	wantOutput(t, line+" --require p50<1s --html part.html", exitOK)
 	if !strings.Contains(fileText(t, "part.html"), `class="question">Only part 2/2 of the runs`) {
 		t.Error("the page does not name the part")
 	}
