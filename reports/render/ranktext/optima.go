@@ -26,13 +26,18 @@ func Optima(c *rank.Choice) (t answer.Table) {
 			t.Rows = append(t.Rows, answer.Row{Heading: title})
 		}
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
-			if o := c.OptimumOf(&v); o != nil {
-				cells := append(answer.Cells(o.Row.Name, ValueText(&v)), OptimumCells(c, &v)...)
-				if !v.Serializable() {
-					cells[0].Interval = "(" + caveattext.Mark(caveat.Weaker) + ")"
-				}
-				t.Rows = append(t.Rows, answer.Row{Cells: cells})
+			if v.UpperBound() {
+				continue
 			}
+			name := v.Name // A row that the settings do not affect has no optimum, but may be the winner.
+			if o := c.OptimumOf(&v); o != nil {
+				name = o.Row.Name
+			}
+			cells := append(answer.Cells(name, ValueText(&v)), OptimumCells(c, &v)...)
+			if !v.Serializable() {
+				cells[0].Interval = "(" + caveattext.Mark(caveat.Weaker) + ")"
+			}
+			t.Rows = append(t.Rows, answer.Row{Cells: cells})
 		}
 	}
 	t.Note = EdgeLegend(t)

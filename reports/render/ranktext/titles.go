@@ -26,6 +26,8 @@ func PointTitle(p dimension.Point) string {
 		case v.Text == "" && (rank.IsConditional(v.Setting) || v.Within != ""):
 		case v.Dimension() == dimension.Keys:
 			items = append(items, label.Keys(v.Keys))
+		case v.Text == "":
+			items = append(items, "no "+v.Dimension().Name())
 		default:
 			items = append(items, v.Dimension().Name()+" "+v.Label())
 		}

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -113,14 +114,14 @@ func (w *bodyWriter) others(shown []rank.Variant) string {
 }
 
 // axis returns the name of a swept setting and the labels of its values. Zipfian distributions are
-// labelled by their theta.
+// labelled by their theta. The runs to which the setting does not apply have no value.
 func axis(values []dimension.Value) (setting string, labels []string) {
 	zipfian := !slices.ContainsFunc(values, func(v dimension.Value) bool { return !v.Zipfian() })
 	for _, v := range values {
 		if zipfian {
 			setting, labels = "theta", append(labels, v.Keys.Theta)
 		} else {
-			setting, labels = v.Dimension().Name(), append(labels, v.Label())
+			setting, labels = v.Dimension().Name(), append(labels, cmp.Or(v.Label(), "n/a"))
 		}
 	}
 	return setting, labels
