@@ -144,10 +144,24 @@ func (p *Page) Text(selector string) string {
 	return text
 }
 
-// Wait waits until a JavaScript expression is true.
+// longestWait limits a wait for a page that is still working.
+const longestWait = 3 * patience
+
+// Wait waits until a JavaScript expression is true. It waits longer while the page's text changes, as it does on a busy machine.
 func (p *Page) Wait(expression string) {
 	p.t.Helper()
-	var held bool
+	for end, before := time.Now().Add(longestWait), ""; !p.becomesTrue(expression); {
+		text := p.Text("body")
+		if text == before || time.Now().After(end) {
+			p.t.Fatalf("waited in vain for %s\nthe page shows:\n%s", expression, text)
+		}
+		before = text
+	}
+}
+
+// becomesTrue waits for an expression for as long as one answer of the browser may safely take.
+func (p *Page) becomesTrue(expression string) (held bool) {
+	p.t.Helper()
 	p.Eval(`new Promise((done, fail) => {
 		const end = Date.now() + `+string(mustJSON(patience.Milliseconds()/2))+`
 		const look = () => {
@@ -159,15 +173,13 @@ func (p *Page) Wait(expression string) {
 		}
 		look()
 	})`, &held)
-	if !held {
-		p.t.Fatalf("waited in vain for %s\nthe page shows:\n%s", expression, p.Text("body"))
-	}
+	return held
 }
 
 // WaitAcrossReloads is Wait for a page that may reload itself, or that takes minutes.
 func (p *Page) WaitAcrossReloads(expression string) {
 	p.t.Helper()
-	for end := time.Now().Add(3 * patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(longestWait); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
 		var answer struct{ Result struct{ Value bool } }
 		params := object{"expression": "Boolean(" + expression + ")", "target": object{"context": p.context}, "awaitPromise": false}
 		if p.wire.try("script.evaluate", params, &answer) == nil && answer.Result.Value {
