@@ -295,7 +295,7 @@ func TestStandard(t *testing.T) {
 		},
 	}
 	r.SetStandard(txnproto.Standard{Counted: 0, Counts: "orders", Limits: []time.Duration{time.Second, 5 * time.Second}})
-	if s := r.Standard; s.PerMinute != 1200 || !s.Responses[0].OK || s.Responses[1].OK {
+	if s := r.Standard; s.PerMinute != 1200 || s.Responses[0].ExceededIn(r) || !s.Responses[1].ExceededIn(r) {
 		t.Errorf("%+v, want 1200 a minute, and the reports late", s)
 	}
 	var answer, table strings.Builder

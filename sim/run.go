@@ -16,6 +16,7 @@ import (
 	"interleave/nodes/replication"
 	"interleave/nodes/runevent"
 	"interleave/reports"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/result"
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/internal/footprint"
@@ -113,6 +114,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, l load, library bool) (
 	}
 	diagnosis.ExplainClock(r.result, r.observeClock())
 	r.checks.list(r.liveness.skipped)
+	gate.MarkResponses(r.result)
 	if opt.Wall {
 		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan), max(heap, process.HeapBytes()))
 	}

@@ -63,5 +63,8 @@ func TestOverloadedTPCCMissesItsLatencyLimits(t *testing.T) {
 		if got := gate.JudgeResponse(r.Standard.Responses[0], r); got != want {
 			t.Errorf("%s: New-Order has the verdict %d under the outcome %v, want %d", settings, got, r.Outcome(), want)
 		}
+		if got := r.Standard.Responses[0].OK; got != (want == gate.Met) {
+			t.Errorf("%s: New-Order is stored with ok %t, but has the verdict %d", settings, got, want)
+		}
 	}
 }

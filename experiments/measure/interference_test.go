@@ -7,6 +7,7 @@ import (
 	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
 	"interleave/reports/result"
+	"interleave/txnproto"
 )
 
 func TestInterference(t *testing.T) {
@@ -60,6 +61,19 @@ func TestDisturbedSliceIsNamed(t *testing.T) {
 		s.describe(r, 1)
 		if n, _ := note.Find(r.NoteDetails, note.SliceDisturbed); n.Text != want {
 			t.Errorf("%v: got %q, want %q", rates, n.Text, want)
+		}
+	}
+}
+
+func TestMeasurementStoresWhichLimitsAreMet(t *testing.T) {
+	s, _ := studyOf(t, "protocol: to, clients: 1")
+	must(0, s.Predict(slowFit))
+	for limit, want := range map[time.Duration]bool{time.Second: true, time.Millisecond: false} {
+		r := *s.Predictions[0]
+		r.Measured = &result.Measurement{Procedure: &result.Procedure{}}
+		r.SetStandard(txnproto.Standard{Limits: []time.Duration{limit}})
+		if s.describe(&r, 0); r.Standard.Responses[0].OK != want {
+			t.Errorf("got %+v, want ok to be %t", r.Standard.Responses[0], want)
 		}
 	}
 }

@@ -4,19 +4,21 @@ import (
 	"cmp"
 
 	"interleave/internal/base/note"
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
-// describe gives a measured result its settings and its notes.
+// describe gives a measured result its settings, and the verdicts and notes that depend on them.
 func (s *Study) describe(r *result.Result, i int) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
 	r.Measured.Procedure.Fitted = s.fitted(s.fit, run).names()
 	r.Spec, r.Execution, r.ProtocolFile = predicted.Spec, predicted.Execution, predicted.ProtocolFile
 	s.Rename(i, r)
 	r.Version, r.Command = predicted.Version, commandOf(run)
+	gate.MarkResponses(r)
 	probed := conditions{s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()], s.fit.OtherCPU}
 	r.AddNotes(interference(r, predicted.Throughput, probed)...)
 	if s.fit.Provisional {

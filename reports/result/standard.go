@@ -18,10 +18,27 @@ type Response struct {
 	Class   string `json:"class"`    // the transaction class
 	P90NS   int64  `json:"p90_ns"`   // its p90 latency
 	LimitNS int64  `json:"limit_ns"` // the benchmark's limit for that latency
-	OK      bool   `json:"ok"`       // whether the requests of the window meet the limit; one that is rejected, given up, or unfinished and older than the limit misses it; true without requests
+	OK      bool   `json:"ok"`       // whether the run shows that the limit is met, as `--require` would; also true for a class that the mix leaves out
 }
 
-// SetStandard computes the metrics that the workload's benchmark defines.
+// ExceededIn reports whether over a tenth of the requests of the class have no response within the limit. That includes those
+// that are rejected, given up, or unfinished and older than the limit.
+func (x Response) ExceededIn(r *Result) bool {
+	k := r.Class(x.Class)
+	if k == nil || x.P90NS > x.LimitNS {
+		return x.P90NS > x.LimitNS
+	}
+	missed := k.GivenUp + uint64(r.rejectedOf(k))
+	for _, b := range r.unfinishedAges(k) {
+		if b.Max() > x.LimitNS {
+			missed += b.Count
+		}
+	}
+	return 9*missed > k.Committed+k.RolledBack
+}
+
+// SetStandard computes the metrics that the workload's benchmark defines. Response.OK depends on the outcome of the whole run, and
+// is left to gate.MarkResponses.
 func (r *Result) SetStandard(s txnproto.Standard) {
 	out := &Standard{Counts: s.Counts}
 	if r.WindowNS > 0 {
@@ -31,15 +48,7 @@ func (r *Result) SetStandard(s txnproto.Standard) {
 	}
 	for i, limit := range s.Limits {
 		k := &r.Classes[i]
-		missed := k.GivenUp + uint64(r.rejectedOf(k))
-		for _, b := range r.unfinishedAges(k) {
-			if b.Max() > int64(limit) {
-				missed += b.Count
-			}
-		}
-		// If over a tenth of the requests have no response in time, the 90th percentile is among them.
-		met := k.Latency.P90NS <= int64(limit) && 9*missed <= k.Committed+k.RolledBack
-		out.Responses = append(out.Responses, Response{k.Name, k.Latency.P90NS, int64(limit), met})
+		out.Responses = append(out.Responses, Response{Class: k.Name, P90NS: k.Latency.P90NS, LimitNS: int64(limit)})
 	}
 	r.Standard = out
 }

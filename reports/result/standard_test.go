@@ -23,7 +23,7 @@ func TestRequestsWithoutAResponseExceedALatencyLimit(t *testing.T) {
 	} {
 		r := Result{Classes: []Class{c.class}}
 		r.SetStandard(txnproto.Standard{Limits: []time.Duration{time.Second}})
-		if got := r.Standard.Responses[0].OK; got != c.met {
+		if got := !r.Standard.Responses[0].ExceededIn(&r); got != c.met {
 			t.Errorf("%s: the limit on p90 is met: %v, want %v", c.name, got, c.met)
 		}
 	}

@@ -5,6 +5,16 @@ import (
 	"interleave/reports/result"
 )
 
+// MarkResponses stores in a finished and checked run which of its benchmark's limits are met.
+func MarkResponses(r *result.Result) {
+	if r.Standard == nil {
+		return
+	}
+	for i, x := range r.Standard.Responses {
+		r.Standard.Responses[i].OK = JudgeResponse(x, r) == Met
+	}
+}
+
 // JudgeResponse tests a run against a benchmark's limit on the p90 latency of a class. Unlike a user's bound, it is met by a
 // class that the mix leaves out, and is inconclusive for one with too few commits.
 func JudgeResponse(x result.Response, r *result.Result) Verdict {
@@ -12,7 +22,7 @@ func JudgeResponse(x result.Response, r *result.Result) Verdict {
 	bound.Metric.Class = x.Class
 	k := r.MeasuredClass(x.Class)
 	switch _, defined := bound.Metric.Of(r); {
-	case !x.OK:
+	case x.ExceededIn(r):
 		return Missed
 	case k != nil && k.Requests() == 0 && !neverRan(x.Class, r):
 		return Met
