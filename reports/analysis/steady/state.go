@@ -106,7 +106,12 @@ func remedyOf(runs []*result.Result) note.Changes {
 // ended returns the number of requests that ended in the window, with any outcome.
 func ended(r *result.Result) uint64 { return r.Committed + r.RolledBack + r.GivenUp }
 
-func abandoned(r *result.Result) uint64 { return r.MeasuredClass(metric.All).Abandoned() }
+func abandoned(r *result.Result) uint64 {
+	if r.Misses == nil {
+		return 0
+	}
+	return r.Misses.Abandoned
+}
 
 // CompletionRate returns the requests per second that ended in the window, other than by abandonment.
 func CompletionRate(r *result.Result) float64 {
