@@ -102,6 +102,6 @@ func simulationOf(p *probe) values {
 		"replication": "quorum", "extend": "none",
 		"warmup":           time.Duration(warmupLatencies * p.measured.Latency.P50NS).String(),
 		"requests":         strconv.Itoa(leastRequests + requestsPerClient*p.clients),
-		"starvation-after": "1h", // This saves the pilot run.
+		"starvation-after": "1h", // No request counts as starved.
 	}
 }
