@@ -114,6 +114,8 @@ func (s *search) race(g goal, elites, anchors []*candidate, first bool, target, 
 func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 	const drawsEach = 50
 	var entrants []*candidate
+	// A small space repeats its points thousands of times, and normalizing one builds a run.
+	drawn := map[string]*candidate{} // nil for an invalid point
 	for draw := 0; len(entrants) < n && draw < 2*drawsEach*n; draw++ {
 		var p Point
 		if first && (len(elites) == 1 || draw%2 == 0) || s.rejected(elites[0]) {
@@ -121,10 +123,14 @@ func (s *search) entrants(elites []*candidate, n int, first bool) []*candidate {
 		} else {
 			p = s.Space.offspring(s.random, elites)
 		}
-		if !s.Space.normalize(p) {
+		key := p.key()
+		c, known := drawn[key]
+		if !known && s.Space.normalize(p) {
+			c = s.candidate(p)
+		}
+		if drawn[key] = c; c == nil {
 			continue
 		}
-		c := s.candidate(p)
 		admitted := len(c.seeds) == 0 || draw >= drawsEach*n && !s.rejected(c)
 		if admitted && !slices.Contains(elites, c) && !slices.Contains(entrants, c) {
 			entrants = append(entrants, c)

@@ -180,3 +180,15 @@ func TestEvaluatorErrorEndsTheSearch(t *testing.T) {
 		}
 	}
 }
+
+// The budget exceeds the 81 points by far, so the races draw each of them many times.
+func TestRepeatedDrawsAreNormalizedOnce(t *testing.T) {
+	space, calls := Space{Dimensions: cube().Dimensions[:2]}, 0
+	space.Normalize = func(Point) bool { calls++; return true }
+	o := run(t, Problem{Space: space, Sign: 1, Budget: 600, Seed: 1}, func(t Trial) Sample {
+		return Sample{Values: []float64{hill(t.Point) + noise(0, t)}}
+	})
+	if calls > 2*o.Trials {
+		t.Errorf("%d points were normalized for %d trials, want at most two for each", calls, o.Trials)
+	}
+}
