@@ -90,6 +90,9 @@ func (a assignments) get(name string) string {
 
 // paramKeys returns the sorted keys of the given parameters of f, which is the setting param or workload-param.
 func (a assignments) paramKeys(f *Field) (keys []string) {
+	if f.Kind != KindMap {
+		return nil
+	}
 	prefix := f.Name + "."
 	for k := range a { // order: the keys are sorted below
 		if strings.HasPrefix(k, prefix) {

@@ -95,7 +95,7 @@ func paramAsField(owner, name string, def txnproto.Param) *Field {
 // Choices are the union of the choices in all protocols or workloads that have the parameter. An unknown
 // parameter is treated as a string, and rejected once the runs are known.
 func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param) {
-	var defs []txnproto.Param
+	var declared [][]txnproto.Param // by owner
 	prefix := ""
 	if f.Name == "param" {
 		if owner, short, owned := strings.Cut(name, "."); owned {
@@ -103,16 +103,25 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 		}
 		for _, p := range policies.AllOwners() {
 			if prefix == "" || prefix == p.Name+"." {
-				defs = append(defs, p.Params...)
+				declared = append(declared, p.Params)
 			}
 		}
 	} else {
 		for _, w := range workloads.Workloads() {
-			defs = append(defs, w.Params...)
+			declared = append(declared, w.Params)
 		}
 	}
-	name = input.Choice(name, param.Names(defs))
-	defs = slices.DeleteFunc(defs, func(d txnproto.Param) bool { return d.Name != name })
+	var known []string
+	for _, params := range declared {
+		known = append(known, param.Names(params)...)
+	}
+	name = input.Choice(name, known)
+	var defs []txnproto.Param
+	for _, params := range declared {
+		if d := param.Find(params, name); d != nil {
+			defs = append(defs, *d)
+		}
+	}
 	if len(defs) == 0 {
 		return prefix + name, txnproto.Param{Kind: txnproto.ParamString}
 	}
