@@ -52,6 +52,7 @@ import "embed"
 //go:embed internal/base/layout/*[^_]????.go internal/base/layout/*[^t].go internal/base/layout/text.go
 //go:embed internal/base/lazyregexp/*[^_]????.go internal/base/lazyregexp/*[^t].go
 //go:embed internal/base/memlimit/*[^_]????.go internal/base/memlimit/*[^t].go
+//go:embed internal/base/memo/*[^t].go
 //go:embed internal/base/memory/*[^_]????.go internal/base/memory/*[^t].go
 //go:embed internal/base/message/*[^_]????.go internal/base/message/*[^t].go
 //go:embed internal/base/names/*[^_]????.go internal/base/names/*[^t].go

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
+	"interleave/internal/base/memo"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/rng"
 	"interleave/reports/analysis/metric"
@@ -149,31 +149,8 @@ type pilotKey struct {
 	ownDesign  bool
 }
 
-// pilotCache holds the results of pilot runs, so that runs that differ only in protocol or seed share a pilot run.
-type pilotCache struct {
-	mu        sync.Mutex
-	latencies map[pilotKey][]idleLatency
-}
-
-const pilotCacheSize = 32
-
-var pilots pilotCache
-
-func (c *pilotCache) get(k pilotKey) ([]idleLatency, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	latencies, ok := c.latencies[k]
-	return latencies, ok
-}
-
-func (c *pilotCache) put(k pilotKey, latencies []idleLatency) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.latencies == nil || len(c.latencies) == pilotCacheSize {
-		c.latencies = map[pilotKey][]idleLatency{}
-	}
-	c.latencies[k] = latencies
-}
+// pilots lets runs that differ only in protocol or seed share a pilot run.
+var pilots memo.Cache[pilotKey, []idleLatency]
 
 // measureUncontended sets the uncontended latency and the starvation threshold of each class. The latency is 0 for a
 // class that did not occur in the pilot run.
@@ -242,13 +219,13 @@ func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []result
 func (r *run) idleLatencies(s spec.Run, observer *pilot) ([]idleLatency, error) {
 	observer.generators = r.generators()
 	key := pilotKey{s.Identity(), observer.generators, observer.ownDesign}
-	if latencies, ok := pilots.get(key); ok {
+	if latencies, ok := pilots.Get(key); ok {
 		return latencies, nil
 	}
 	p := &run{ctx: r.ctx, spec: s, pilot: observer}
 	latencies, err := p.runPilot()
 	if err == nil && p.driver.stop != stopInterrupted {
-		pilots.put(key, latencies)
+		pilots.Put(key, latencies)
 	}
 	return latencies, err
 }

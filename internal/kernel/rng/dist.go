@@ -80,14 +80,10 @@ func Lognormal(median time.Duration, sigma float64) Dist {
 	if !(sigma >= 0 && sigma <= MaxSigma) {
 		panic("rng: sigma out of range")
 	}
-	return Dist{
-		shape: ShapeLognormal, a: median, b: math.Float64bits(sigma),
-		quick: tabulate(func(u uint64) float64 { return exactLognormal(sigma, u) }),
-	}
+	return Dist{shape: ShapeLognormal, a: median, b: math.Float64bits(sigma), quick: unitLognormal(sigma)}
 }
 
-// WithMedian returns d with another median. Unlike Lognormal, it computes no quantile table.
-// REQUIRES: d is lognormal.
+// WithMedian returns d with another median. REQUIRES: d is lognormal.
 func (d Dist) WithMedian(median time.Duration) Dist {
 	mustParam("median", median)
 	if d.shape != ShapeLognormal {

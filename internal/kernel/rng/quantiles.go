@@ -1,6 +1,10 @@
 package rng
 
-import "math"
+import (
+	"math"
+
+	"interleave/internal/base/memo"
+)
 
 // quantiles approximates a quantile function by one cubic polynomial for each of a number of equally
 // likely cells. Evaluating it takes a tenth of the time of the exact function. Each cubic interpolates the
@@ -68,6 +72,19 @@ func (q *quantiles) at(u uint64) float64 {
 
 // unitExponential is the table of the exponential distribution of mean 1.
 var unitExponential = tabulate(exactExponential)
+
+// lognormals has the tables by sigma. Checking one spec parses its distributions many times.
+var lognormals memo.Cache[float64, *quantiles]
+
+// unitLognormal returns the table of the lognormal distribution of median 1.
+func unitLognormal(sigma float64) *quantiles {
+	q, found := lognormals.Get(sigma)
+	if !found {
+		q = tabulate(func(u uint64) float64 { return exactLognormal(sigma, u) })
+		lognormals.Put(sigma, q)
+	}
+	return q
+}
 
 func exactExponential(u uint64) float64 { return -ln(unit(^u)) }
 
