@@ -292,9 +292,10 @@ func TestStandard(t *testing.T) {
 		Classes: []result.Class{
 			{Name: "order", Committed: 594, RolledBack: 6, GivenUp: 3, Latency: result.Latency{P90NS: int64(time.Second)}},
 			{Name: "report", Committed: 301, Latency: result.Latency{P90NS: int64(6 * time.Second)}},
+			{Name: "audit", Unfinished: 1},
 		},
 	}
-	r.SetStandard(txnproto.Standard{Counted: 0, Counts: "orders", Limits: []time.Duration{time.Second, 5 * time.Second}})
+	r.SetStandard(txnproto.Standard{Counted: 0, Counts: "orders", Limits: []time.Duration{time.Second, 5 * time.Second, time.Minute}})
 	if s := r.Standard; s.PerMinute != 1200 || s.Responses[0].ExceededIn(r) || !s.Responses[1].ExceededIn(r) {
 		t.Errorf("%+v, want 1200 a minute, and the reports late", s)
 	}
@@ -310,8 +311,10 @@ func TestStandard(t *testing.T) {
 			t.Errorf("no %q in\n%s", want, &answer)
 		}
 	}
-	if want := "6.00 s (over)"; !strings.Contains(strings.ReplaceAll(table.String(), layout.NoBreak, " "), want) {
-		t.Errorf("no %q in\n%s", want, &table)
+	for _, want := range []string{"6.00 s (over)", "– (inconclusive)"} {
+		if !strings.Contains(strings.ReplaceAll(table.String(), layout.NoBreak, " "), want) {
+			t.Errorf("no %q in\n%s", want, &table)
+		}
 	}
 }
 

@@ -177,11 +177,13 @@ func (t runTables) standards() string {
 		cells := append(t.Label(r), prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Standard.PerMinute)))
 		for i, x := range r.Standard.Responses {
 			text := prose.OrDash(r.Classes[i].Committed, units.Time(x.P90NS))
-			switch {
+			switch verdict := gate.JudgeResponse(x, r); {
 			case x.P90NS > x.LimitNS:
 				text += " (over)"
-			case gate.JudgeResponse(x, r) == gate.Missed:
+			case verdict == gate.Missed:
 				text += " (over: unserved)"
+			case verdict == gate.Inconclusive:
+				text += " (inconclusive)"
 			}
 			cells = append(cells, text)
 		}

@@ -70,21 +70,21 @@ func Standard(c *rank.Comparison) string {
 	}
 }
 
-// appendClasses appends the name of a variant with its classes that get a verdict, in the first run that has any.
+// appendClasses appends the name of a variant with its classes that get a verdict on any seed, if there are any.
 func appendClasses(texts []string, v *rank.Variant, verdict gate.Verdict) []string {
+	var names []string
 	for _, r := range v.Runs {
 		if r.Standard == nil {
 			continue
 		}
-		var names []string
 		for _, x := range r.Standard.Responses {
-			if gate.JudgeResponse(x, r) == verdict {
+			if gate.JudgeResponse(x, r) == verdict && !slices.Contains(names, x.Class) {
 				names = append(names, x.Class)
 			}
 		}
-		if names != nil {
-			return append(texts, v.Name+" ("+strings.Join(names, ", ")+")")
-		}
 	}
-	return texts
+	if names == nil {
+		return texts
+	}
+	return append(texts, v.Name+" ("+strings.Join(names, ", ")+")")
 }

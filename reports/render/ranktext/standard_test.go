@@ -26,3 +26,17 @@ func TestNoLimitIsMetWithoutAResponse(t *testing.T) {
 		}
 	}
 }
+
+func TestLateClassesOfAllSeedsAreNamed(t *testing.T) {
+	var runs []*result.Result
+	for late := range 2 {
+		r := fake.Run("digest", 100, 1, "seed", 1+late)
+		r.Classes = []result.Class{{Name: "orders", Committed: 50}, {Name: "payments", Committed: 50}}
+		r.Classes[late].GivenUp = 50
+		r.SetStandard(txnproto.Standard{Counts: "orders", Limits: []time.Duration{time.Second, time.Second}})
+		runs = append(runs, r)
+	}
+	if got, want := Standard(rank.Arrange(rank.By{}, runs)), "limit: 2pl (orders, payments)."; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
