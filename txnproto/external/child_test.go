@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -109,7 +110,7 @@ func writeChild(t *testing.T, script ...string) string {
 	}
 	t.Cleanup(func() { // Windows cannot remove a running program.
 		for _, p := range programs {
-			if p.Path == path && p.child != nil {
+			if stem(p.Path) == stem(path) && p.child != nil {
 				release(&p.child.supervised)
 			}
 		}
@@ -120,6 +121,17 @@ func writeChild(t *testing.T, script ...string) string {
 func load(t *testing.T, declarations string, rules ...string) scripted {
 	t.Helper()
 	path := writeChild(t, append([]string{greeting + ";" + declarations + ";ready"}, rules...)...)
+	if runtime.GOOS != "windows" { // A program is hashed at every start, so a script stands for the large test binary.
+		path += ".sh"
+		if err := os.WriteFile(path, []byte("#!/bin/sh\nexec \"${0%.sh}\"\n"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return loadChild(t, path)
+}
+
+func loadChild(t *testing.T, path string) scripted {
+	t.Helper()
 	if _, err := Load([]string{path}, nil); err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,8 @@ import (
 )
 
 func TestDeclarations(t *testing.T) {
-	s := load(t, "isolation snapshot; versions by-commit; reads final; writes deferrable; method scan;"+
-		"param max_Wait int 3 0 10; param share float 5e-1 0 1; param eager bool false; param victim choice old old young")
+	s := loadChild(t, writeChild(t, greeting+"; isolation snapshot; versions by-commit; reads final; writes deferrable; method scan;"+
+		"param max_Wait int 3 0 10; param share float 5e-1 0 1; param eager bool false; param victim choice old old young; ready"))
 	p := s.protocol()
 	if p.Promise != "snapshot" || p.Draws != txnproto.DrawsBegin|txnproto.DrawsCommit || !p.DropReadOnly || p.Writes != txnproto.WritesDeferrable {
 		t.Errorf("got %+v", p)
