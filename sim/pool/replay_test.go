@@ -95,7 +95,7 @@ func hasCheck(r *reports.Result, name string) bool {
 
 func TestModelReportsOnlyItsOwnChecks(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const short = "protocol=2pl distribution=uniform requests=50 warmup=0s "
+	const short = "protocol=2pl distribution=uniform duration=50ms warmup=0s "
 	for settings, model := range map[string]bool{short: true, short + "fault=pause:n1@1ms+1ms": false, short + "data-dir=d": false} {
 		r := execute(t, sim.Run, runsOf(t, settings)[0], OnModel)
 		if r.RaftModel != model || hasCheck(r, result.ReplicasCheck) == model {
