@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"io/fs"
 	"path"
@@ -26,7 +27,7 @@ type suite struct {
 const allTags = "slow,long"
 
 var suites = []suite{
-	{name: "slow", buildFlag: "-tags=" + allTags, timeout: "40m", has: isSlow},
+	{name: "slow", buildFlag: "-tags=" + allTags, timeout: "60m", has: isSlow},
 	{
 		name: "long", buildFlag: "-tags=" + allTags, timeout: "90m", has: isLong, alone: "./experiments/prototest",
 		separate: []string{"./cmd/simulate/cli", "./cmd/simulate/extended", "./experiments/prototest", "./txnproto/conformance/suite"},
@@ -58,8 +59,10 @@ func fullTier(s *source, t test) tier {
 	}
 }
 
-// concurrency matches Go code that starts a goroutine or synchronizes with one.
-const concurrency = `(?m)(^|[{;])\s*go [\w.]*[([]|\.AfterFunc\(|^(import)?\s*"(sync|sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
+// concurrency matches Go code that starts a goroutine or synchronizes with one. A lazy value, as of sync.OnceValue, is no
+// sign that the tests of its package have a second goroutine.
+const concurrency = `(?m)(^|[{;])\s*go [\w.]*[([]|\.AfterFunc\(|\bsync\.(Cond|Map|Mutex|RWMutex|WaitGroup)\b|` +
+	`^(import)?\s*"(sync/atomic|testing/synctest|golang.org/x/sync/\w+)"$`
 
 var (
 	concurrentCode = regexp.MustCompile(concurrency)
@@ -90,42 +93,45 @@ type selection struct {
 	tests []string
 }
 
-// A package with more tests than this runs in two halves, since its tests mostly run one after another.
-const mostTests = 50
+// A package with more sequential tests than this runs in two halves.
+const mostSequential = 50
 
-// selectFrom returns the suite's tests in the given directories. The packages with the most tests come first, because
+// selectFrom returns the suite's tests in the given directories. The selections with the most tests come first, because
 // they tend to take longest, and should not be left to run alone at the end.
 func (s suite) selectFrom(files fs.FS, dirs []string) ([]selection, error) {
 	var selections []selection
-	tests := map[string]int{} // by package, so that its halves start together
 	for _, dir := range dirs {
 		src, err := readSource(files, dir)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", path.Clean(dir), err)
 		}
 		var names []string
+		sequential := 0
 		for _, t := range src.tests {
-			if s.has(src, t) {
-				names = append(names, t.name)
+			if !s.has(src, t) {
+				continue
+			}
+			names = append(names, t.name)
+			if !bytes.Contains(t.text, []byte("\n\tt.Parallel()")) {
+				sequential++
 			}
 		}
 		slices.Sort(names)
 		names = slices.Compact(names) // Files for different platforms may define the same test.
-		tests[dir] = len(names)
-		for _, part := range s.divide(dir, names) {
+		for _, part := range s.divide(dir, names, sequential) {
 			selections = append(selections, selection{dir, part})
 		}
 	}
-	slices.SortStableFunc(selections, func(a, b selection) int { return tests[b.dir] - tests[a.dir] })
+	slices.SortStableFunc(selections, func(a, b selection) int { return len(b.tests) - len(a.tests) })
 	return selections, nil
 }
 
 // divide returns the tests of a package, grouped by the go command that runs them.
-func (s suite) divide(dir string, tests []string) [][]string {
+func (s suite) divide(dir string, tests []string, sequential int) [][]string {
 	switch {
 	case len(tests) == 0 || slices.Contains(s.separate, dir):
 		return slices.Collect(slices.Chunk(tests, 1))
-	case len(tests) > mostTests:
+	case sequential > mostSequential:
 		return [][]string{tests[:len(tests)/2], tests[len(tests)/2:]}
 	default:
 		return [][]string{tests}

@@ -82,14 +82,14 @@ func TestOneRelease() { released.Versions() }`,
 
 func TestLargePackageRunsInHalves(t *testing.T) {
 	text, names := "//go:build slow\n\npackage a\n", []string{}
-	for i := range mostTests + 1 {
+	for i := range mostSequential + 1 {
 		names = append(names, fmt.Sprint("Test", 100+i))
 		text += "func " + names[i] + "() {}\n"
 	}
-	// Package b is larger than either half, but smaller than the whole.
-	smaller := strings.Replace(text, "func Test100() {}", "", 1)
-	want := fmt.Sprint([]selection{{"./a", names[:mostTests/2]}, {"./a", names[mostTests/2:]}, {"./b", names[1:]}})
-	if got := listed(t, "slow", map[string]string{"a/a_test.go": text, "b/b_test.go": smaller}); got != want {
+	// Package b is as large, but one of its tests is parallel.
+	parallel := strings.Replace(text, "func Test100() {}", "func Test100() {\n\tt.Parallel()\n}", 1)
+	want := fmt.Sprint([]selection{{"./b", names}, {"./a", names[mostSequential/2:]}, {"./a", names[:mostSequential/2]}})
+	if got := listed(t, "slow", map[string]string{"a/a_test.go": text, "b/b_test.go": parallel}); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -97,7 +97,7 @@ func TestLargePackageRunsInHalves(t *testing.T) {
 func TestLongestTestsRunSeparately(t *testing.T) {
 	for name, want := range map[string]string{"long": "[[TestA] [TestB]]", "slow": "[[TestA TestB]]"} {
 		s, err := suiteNamed(name)
-		if got := fmt.Sprint(s.divide("./cmd/simulate/extended", []string{"TestA", "TestB"})); err != nil || got != want {
+		if got := fmt.Sprint(s.divide("./cmd/simulate/extended", []string{"TestA", "TestB"}, 2)); err != nil || got != want {
 			t.Errorf("%s: got %s (%v), want %s", name, got, err, want)
 		}
 	}
@@ -121,7 +121,7 @@ func TestRaceSuiteHasTheConcurrentTests(t *testing.T) {
 		"a/a.go":            "package a\nfunc f() {\n\tgo g()\n}",
 		"a/a_test.go":       "package a\nfunc TestAny() {}",
 		"a/slow_test.go":    "//go:build slow\n\npackage a\nfunc TestSlow() {}",
-		"b/b.go":            "package b\n// We go on; go test prints them.",
+		"b/b.go":            "package b\nimport \"sync\"\n// We go on; go test prints them.\nvar lazy = sync.OnceValue(f)",
 		"b/b_test.go":       "package b\nfunc TestSequential() {}",
 		"sim/sim.go":        "package sim\nimport \"sync\"",
 		"sim/run_test.go":   "package sim\nfunc TestOneJob() { run(\"--jobs 1\") }\nfunc TestJobs() { run(\"--jobs 2\") }",

@@ -11,15 +11,10 @@ import (
 	"sync"
 	"testing"
 
-	"interleave/internal/base/atomicfile"
 	"interleave/internal/testutil/browser"
 )
 
-var builtFiles = sync.OnceValues(func() (map[string][]byte, error) {
-	// scripts/testsuite runs these tests in two processes. The second then finds the WebAssembly packages in the build cache.
-	defer atomicfile.Lock(".").Close()
-	return Files(context.Background())
-})
+var builtFiles = sync.OnceValues(func() (map[string][]byte, error) { return Files(context.Background()) })
 
 // built returns the files of the web UI, which all tests share.
 func built(t *testing.T) map[string][]byte {
