@@ -111,7 +111,10 @@ tagged_suite() {
 step_slow() { tagged_suite slow; }
 
 # The experiments behind the manual's figures, and the largest samples.
-step_long() { tagged_suite long; }
+step_long() {
+	unset INTERLEAVE_TEST_SAMPLE
+	tagged_suite long
+}
 
 # The race detector needs cgo. By default, it makes every process sleep for a second before it exits.
 step_race() {

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 	"interleave/internal/testutil/testcache"
 )
 
@@ -95,6 +96,7 @@ func (c experimentCLI) expectLink(p *browser.Page) {
 // The course assignment, with shortened runs: compare three protocols as contention varies, sweep and tune the backoff,
 // and hand in the graphs. Peak load and the test of a ranking share its browser.
 func TestExperimentAssignment(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	cli := newExperimentCLI(t)
 	p := native.open(t, "command=run&protocol=2pl,to,occ&distribution=zipfian&theta=0,0.9&seed=1,2&requests=100&warmup=20ms") // on Raft and its model
@@ -185,6 +187,7 @@ func TestPeakSearchDrawsItsCurve(t *testing.T) {
 }
 
 func TestExperimentOnBothKindsOfWorker(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	downloads := map[string]string{}
 	for _, kind := range []workerKind{native, wasm} {
@@ -248,6 +251,7 @@ func expectArchive(t *testing.T, p *browser.Page, want string) {
 }
 
 func TestFindWhoStarvesAndReturn(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	p := native.open(t, "command=run&protocol=2pl,occ&distribution=uniform&keys=300&mpl=8,16&replication=none&requests=400&warmup=0s&starvation-after=40ms")
 	p.Wait(experimentDone)

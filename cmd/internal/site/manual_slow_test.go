@@ -9,10 +9,12 @@ import (
 	"interleave"
 	"interleave/internal/manual"
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 )
 
 // The page has no stemmer, and must still find what simulate help does.
 func TestManualSearchAgreesWithGo(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	m, err := manual.Render(interleave.Source())
 	if err != nil {

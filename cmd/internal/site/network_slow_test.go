@@ -14,10 +14,12 @@ import (
 
 	"interleave/internal/base/shell"
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 )
 
 // Once a view has loaded, its main job needs no network. TestEditor has that of the Protocol view.
 func TestMainJobsOffline(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	cli, site := newExperimentCLI(t), Handler(built(t))
 	browser.Each(t, browser.Look{Width: 1280, Height: 800, Still: true}, func(t *testing.T, p *browser.Page) {
@@ -77,6 +79,7 @@ func unavailable(w http.ResponseWriter, _ *http.Request) {
 func silent(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }
 
 func TestEditorOnABadNetwork(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	needsPyodide(t)
 	const library = "python/python_stdlib.zip.bin"
@@ -96,6 +99,7 @@ func TestEditorOnABadNetwork(t *testing.T) {
 }
 
 func TestSimulatorWithoutHeaders(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	p, m := openMetered(t, "view=none")
 	m.override(moduleFile, silent)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto/external"
 )
 
@@ -38,6 +39,7 @@ func selectInCode(p *browser.Page, text string) {
 }
 
 func TestEditor(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	needsPyodide(t)
 	address := listen(t, Handler(built(t)))
@@ -89,6 +91,7 @@ func TestEditor(t *testing.T) {
 }
 
 func TestEditorRefusesWhatTheCommandLineWould(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	needsPyodide(t)
 	address := listen(t, Handler(built(t)))

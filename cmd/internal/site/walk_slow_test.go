@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto/external"
 )
 
@@ -136,6 +137,7 @@ func walkAll(t *testing.T, seed uint64, actions int) {
 }
 
 func TestAddressRestoresTheScreen(t *testing.T) {
+	suite.SkipInSample(t)
 	t.Parallel()
 	walkAll(t, 1, 6)
 }

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 	"interleave/internal/testutil/testcache"
 )
 
@@ -67,6 +68,7 @@ const shortRuns = " --requests 200 --warmup 0s --extend none --replication quoru
 
 // TestExampleModule follows docs/guides/extend.md.
 func TestExampleModule(t *testing.T) {
+	suite.SkipInSample(t)
 	m := copyExampleModule(t, os.DirFS(checkout))
 	m.sh(t, buildAndTest, 0)
 	t.Run("commands", m.useCommands)

@@ -59,7 +59,7 @@ func TestEveryStoredResultOpensWhole(t *testing.T) {
 	for _, version := range versions {
 		t.Run(version, func(t *testing.T) {
 			roots := []string{version}
-			if store.Exists(version, "manual.commands") && suite.Choose(t, false, true) {
+			if store.Exists(version, "manual.commands") && suite.ChooseReleases(t, false, true) {
 				roots = append(roots, t.TempDir())
 				if err := os.CopyFS(roots[1], released.Manual(t, version)); err != nil {
 					t.Fatal(err)

@@ -8,13 +8,15 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 )
 
 // TestFuzzBatch is the fixed-seed batch of CI.
 func TestFuzzBatch(t *testing.T) {
-	out, errs, code := command(nil, "", "fuzz", "--runs", "1200", "--jobs", "2")
-	if code != exitOK || !strings.HasPrefix(out, "seed 1 · 1200 runs · 0 failures\n") {
+	runs := suite.Choose(t, "300", "1200")
+	out, errs, code := command(nil, "", "fuzz", "--runs", runs, "--jobs", "2")
+	if code != exitOK || !strings.HasPrefix(out, "seed 1 · "+runs+" runs · 0 failures\n") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	t.Log("\n" + out)

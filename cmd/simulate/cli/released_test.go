@@ -52,7 +52,7 @@ func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path stri
 		t.Fatalf("no release has %s", pattern)
 	}
 	if len(matches) > 2 {
-		matches = suite.Choose(t, [][]string{matches[0], matches[len(matches)-1]}, matches)
+		matches = suite.ChooseReleases(t, [][]string{matches[0], matches[len(matches)-1]}, matches)
 	}
 	for _, path := range slices.Concat(matches...) {
 		path := filepath.ToSlash(path) // as in the commands that wrote the files

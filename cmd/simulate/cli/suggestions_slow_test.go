@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 var (
@@ -66,6 +68,7 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 
 // Every command and flag that a broad set of commands suggests is accepted as printed.
 func TestSuggestionsWork(t *testing.T) {
+	suite.SkipInSample(t)
 	writeFirstFiles(t)
 	const small = "protocol: [2pl, occ]\ndistribution: zipfian\nreplication: quorum\nkeys: 200\nclients: 8\nrequests: 100\nstarvation-after: 30ms\n"
 	const steady = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nlog-writes: async\nrequests: 1000\nseed: 1..3\n"

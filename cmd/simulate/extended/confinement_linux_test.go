@@ -21,6 +21,7 @@ import (
 	"interleave/course/grading"
 	"interleave/internal/base/sandbox"
 	"interleave/internal/base/seccomp"
+	"interleave/internal/testutil/suite"
 )
 
 //go:embed testdata/probes
@@ -254,6 +255,7 @@ func TestNeverSilentlyUnconfined(t *testing.T) {
 }
 
 func TestNamesAndLocalesThatAreNotUTF8(t *testing.T) {
+	suite.SkipInSample(t)
 	p := confined(t)
 	t.Setenv("LC_ALL", "C")
 	t.Setenv("PYTHONUTF8", "0")

@@ -15,6 +15,7 @@ import (
 	"interleave/course/grading"
 	"interleave/internal/base/memlimit"
 	"interleave/internal/testutil/packed"
+	"interleave/internal/testutil/suite"
 )
 
 // oneSchedule gives its 100 points to wound-wait, and takes little time.
@@ -63,7 +64,10 @@ func handIns(p program) []handIn {
 	}
 }
 
-func TestFromAnExportToTheGradebook(t *testing.T) { gradeExports(t, 13) }
+func TestFromAnExportToTheGradebook(t *testing.T) {
+	suite.SkipInSample(t)
+	gradeExports(t, 13)
+}
 
 func gradeExports(t *testing.T, students int) {
 	for _, platform := range words("Canvas Moodle") {

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"interleave/internal/base/note"
+	"interleave/internal/testutil/suite"
 )
 
 const starterDeclarations = `timestamps="per-request", reads="locked", writes="deferrable"`
 
 func TestUsedTimestampsArePaidFor(t *testing.T) {
+	suite.SkipInSample(t)
 	const run = "run --protocol ./mine.py --replication quorum --timestamps oracle --network 1ms" + brief
 	byAttempt := []string{"other.first_ts < tx.first_ts", "other.ts < tx.ts"}
 	for name, c := range map[string]struct {
@@ -51,6 +53,7 @@ func TestOmittedReadsAreNoted(t *testing.T) {
 }
 
 func TestProtocolWithoutIsolationPasses(t *testing.T) {
+	suite.SkipInSample(t)
 	p := withStarter(t, "if not blockers:", "if True:", starterDeclarations, `isolation="none", reads="final", writes="at-prepare"`)
 	p.run(0, words("test mine.py"), "at the isolation level none")
 }

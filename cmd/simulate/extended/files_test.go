@@ -13,6 +13,7 @@ import (
 
 	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
 
@@ -169,7 +170,7 @@ func TestStartersPass(t *testing.T) {
 			if file == "a.cpp" {
 				p.build("a")
 			}
-			p.run(0, words("test ./"+strings.TrimSuffix(file, ".cpp")), "a passes 17 properties", "skipped recovery it has no method recover")
+			p.run(0, words("test ./"+strings.TrimSuffix(file, ".cpp")+suite.Choose(t, " --schedules 400", "")), "a passes 17 properties", "skipped recovery it has no method recover")
 		})
 	}
 }
@@ -207,6 +208,7 @@ func TestMistakesInPython(t *testing.T) {
 }
 
 func TestErrorsOfOtherLanguages(t *testing.T) {
+	suite.SkipInSample(t)
 	needs(t, "javac", "c++")
 	p := program{t, t.TempDir(), ""}
 	p.run(0, words("new J.java"))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"interleave/course/grading"
+	"interleave/internal/testutil/suite"
 )
 
 func solutionPath(name string) string {
@@ -128,6 +129,7 @@ func TestInterruptedGradingLosesNothing(t *testing.T) {
 }
 
 func TestProtocolsOfRealAssignments(t *testing.T) {
+	suite.SkipInSample(t)
 	needs(t, "python3", "javac")
 	p := program{t, t.TempDir(), ""}
 	p.run(1, words("test --only dirty-write", solutionPath("one_node.py")), "blocked indefinitely")

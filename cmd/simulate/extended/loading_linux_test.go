@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"interleave/internal/testutil/suite"
 )
 
 // starterAt is like withStarter, for any path and language.
@@ -119,6 +121,7 @@ func TestOnlyNamedVariablesReachAProtocol(t *testing.T) {
 }
 
 func TestUndeclaredDataOfCompiledLanguages(t *testing.T) {
+	suite.SkipInSample(t)
 	java := starterAt(t, "J.java", "    J() {", `static boolean die() {
 			try { return java.nio.file.Files.readString(java.nio.file.Path.of("cfg.txt")).contains("1"); } catch (Exception e) { return false; }
 		}
@@ -143,6 +146,7 @@ func TestLogIsNoInput(t *testing.T) {
 }
 
 func TestEditsOfWhatJavaLoads(t *testing.T) {
+	suite.SkipInSample(t)
 	p := starterAt(t, "src/J.java", "if (other.firstTs", "if (util.Cfg.DIE != die || other.firstTs",
 		"    J() {", `final int die = Integer.parseInt(java.nio.file.Files.readString(dataFile("cfg.json")));`+"\nJ() throws Exception {")
 	p.put("src/util/Cfg.java", "package util; public class Cfg { public static final int DIE = 0; }", "src/cfg.json", "0")
@@ -151,6 +155,7 @@ func TestEditsOfWhatJavaLoads(t *testing.T) {
 }
 
 func TestEditsOfWhatCppLoads(t *testing.T) {
+	suite.SkipInSample(t)
 	p := starterAt(t, "c.cpp", "#include <utility>", `#include "lib/rule.hpp"`, "if (other.first_ts", "if (die || other.first_ts",
 		"    WaitDie() {", `bool die = param("die", false) || std::ifstream(data_file("cfg.json")).get() == '1';`+"\nWaitDie() {")
 	p.put("lib/rule.hpp", "#include <fstream>\n", "cfg.json", "0")

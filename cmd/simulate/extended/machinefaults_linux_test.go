@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"interleave/course/grading"
+	"interleave/internal/testutil/suite"
 )
 
 func TestFaultsOfTheMachineAreNoGrades(t *testing.T) {
+	suite.SkipInSample(t)
 	p := confined(t)
 	command := words("test class --out grades" + quickly)
 	wantAll := func(t *testing.T, code int, status grading.Status) {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/browser"
+	"interleave/internal/testutil/suite"
 	"interleave/internal/testutil/webclient"
 )
 
@@ -30,6 +31,7 @@ func (p program) save(page *browser.Page, edits ...string) {
 }
 
 func TestSavingUpdatesEveryView(t *testing.T) {
+	suite.SkipInSample(t)
 	browser.Each(t, browser.Look{Width: 1366, Height: 768, Still: true}, func(t *testing.T, page *browser.Page) {
 		p := withStarter(t)
 		address := p.serve("./mine.py")
@@ -102,6 +104,7 @@ func TestWorkersRunNoTextOfThePage(t *testing.T) {
 }
 
 func TestServeFollowsModulesAndCompilers(t *testing.T) {
+	suite.SkipInSample(t)
 	needs(t, "javac", "c++")
 	p := withStarter(t, "from interleave", "import rule\nfrom interleave", `"wait-die")`, "rule.REASON)")
 	p.write("rule.py", "REASON = 'wait-die'")
@@ -134,6 +137,7 @@ func TestServeFollowsModulesAndCompilers(t *testing.T) {
 
 // The schedule gives neither its transactions nor its keys in the order of their numbers.
 func TestExplainNamesWhatTheScheduleDoes(t *testing.T) {
+	suite.SkipInSample(t)
 	needs(t, "javac", "c++")
 	p := withStarter(t, "        blockers = []", `        print("at", tx, f"{op.key}", tx.id, f"{op.key:02d}", self.version(op.key))
         tx.seen = Seen(op.key)

@@ -12,6 +12,7 @@ import (
 
 	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
+	"interleave/internal/testutil/suite"
 )
 
 // correctProtocols maps each file of testdata/correct to the flags of its test.
@@ -38,6 +39,7 @@ func (p program) testReport(exit int, flags string) (report prototest.Report) {
 }
 
 func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
+	suite.SkipInSample(t)
 	const atFinish, atAccess = "        self.ready.discard(tx)\n", "    def access(self, tx, op):\n"
 	counting := func(condition, effect string) []string {
 		return []string{"    def __init__", "    n = 0\n    def __init__", atFinish, atFinish + "        self.n += " + condition + "\n" + effect + "\n"}
@@ -94,6 +96,7 @@ func TestReplaysShowTheTimeThatPasses(t *testing.T) {
 }
 
 func TestOneWaiverAdmitsDelaysAndPolling(t *testing.T) {
+	suite.SkipInSample(t)
 	const access = "        queue = self.queues.setdefault"
 	for name, edits := range map[string][]string{
 		"polls": {"return wait(blockers)", "self.after(0.005, lambda: self.wake(tx)); return wait()"},

@@ -10,6 +10,7 @@ import (
 
 	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
+	"interleave/internal/testutil/suite"
 )
 
 // withExample is withStarter for one of the examples, or for the starter if the name is "".
@@ -70,6 +71,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 }
 
 func TestLackingDeclarationsAreNamed(t *testing.T) {
+	suite.SkipInSample(t)
 	const want = `also pass with reads="locked", writes="deferrable"`
 	withStarter(t, `, reads="locked", writes="deferrable"`, "").run(0, words("test mine.py --schedules 100"), want)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim"
 	"interleave/sim/fuzz/fuzzer"
 	"interleave/txnproto"
@@ -78,6 +79,7 @@ var freedoms = []struct {
 }
 
 func TestExplorerMakesTheCallsOfTheEngine(t *testing.T) {
+	suite.SkipInSample(t)
 	const cases = 40
 	ofEngine := kindsOf(func(p *txnproto.Protocol) {
 		for n := 1; n <= cases; n++ {

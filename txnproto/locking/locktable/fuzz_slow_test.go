@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	_ "interleave/internal/testutil/tuned"
 	"interleave/sim/fuzz"
 	"interleave/txnproto"
@@ -25,7 +26,7 @@ func init() {
 
 func TestFuzz(t *testing.T) {
 	for _, p := range variants() {
-		t.Run(p.Name, func(t *testing.T) { fuzz.Run(t, p.Name, fuzz.Options{Runs: 30}) })
+		t.Run(p.Name, func(t *testing.T) { fuzz.Run(t, p.Name, fuzz.Options{Runs: suite.Choose(t, 10, 30)}) })
 	}
 }
 
@@ -33,7 +34,7 @@ func TestFuzz(t *testing.T) {
 func TestFuzzRandomGranting(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-timeout", "2pl-basic", "2pl-ordered", "mv2pl", "rc", "si", "ssi"} {
 		t.Run(protocol, func(t *testing.T) {
-			fuzz.Run(t, protocol, fuzz.Options{Runs: 25, Seed: 3, Params: map[string]string{"queue": "random"}})
+			fuzz.Run(t, protocol, fuzz.Options{Runs: suite.Choose(t, 8, 25), Seed: 3, Params: map[string]string{"queue": "random"}})
 		})
 	}
 }
