@@ -1,5 +1,5 @@
 # Two deadlock victim policies at two levels of skew: four runs.
-version: 0.12.0
+version: 0.13.0
 protocol: 2pl
 param:
   2pl.victim: [oldest, youngest]

@@ -1,5 +1,5 @@
 # The experiment of docs/guides/paper.md.
-version: 0.12.0
+version: 0.13.0
 question: Does MVTO or wound-wait locking tolerate skew better?
 protocol: [mvto, 2pl-woundwait]
 distribution: zipfian

@@ -1,4 +1,4 @@
-version: 0.12.0
+version: 0.13.0
 question: Which protocol copes best with a burst of contention?
 protocol: [2pl, occ]
 distribution: zipfian

@@ -147,7 +147,10 @@ var releases = []release{{
 		}},
 	},
 }, {
-	version: "0.12.0",
+	version:   "0.12.0",
+	protocols: "janus tapir",
+}, {
+	version: "0.13.0",
 }}
 
 // These settings are in settingtable.Retired.

@@ -109,7 +109,7 @@ func TestOlderSQLKeepsItsClock(t *testing.T) {
 
 // The counts are those of each release's own --protocol all.
 func TestVersionPinsAll(t *testing.T) {
-	for release, want := range map[string]int{"0.1.0": 22, "0.2.0": 25, "0.3.0": 25, "0.4.0": 35, "0.5.0": 38, "0.6.0": 38, "0.7.0": 38, "0.8.0": 38, "0.9.0": 38, "0.10.0": 38, "0.11.0": 38, currentRelease(): len(protocolNames())} {
+	for release, want := range map[string]int{"0.1.0": 22, "0.2.0": 25, "0.3.0": 25, "0.4.0": 35, "0.5.0": 38, "0.6.0": 38, "0.7.0": 38, "0.8.0": 38, "0.9.0": 38, "0.10.0": 38, "0.11.0": 38, "0.12.0": 40, currentRelease(): len(protocolNames())} {
 		file, flags := New(), New()
 		if err := file.Load("s.yaml", []byte("protocol: all\nversion: "+release)); err != nil {
 			t.Fatal(err)
