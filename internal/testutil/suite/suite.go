@@ -1,40 +1,30 @@
-// Package suite lets one test have two sizes: a sample of its cases, and all of them. The sample must cover the test's
-// rule by itself, so leave out further seeds or combinations, and never the only case of a behaviour.
+// Package suite lets a default test have two sizes: a sample of its cases, and all of them under the build tag long. The
+// sample must cover the test's rule by itself, so leave out further seeds or combinations, and never the only case of a
+// behaviour.
 //
-// A test runs all its cases under the build tag slow, unless INTERLEAVE_TEST_SAMPLE is set, as it is by .ci/run.
-//
-// A test that has run a sample says so in the output of go test -v. scripts/testsuite finds the tests that use this
-// package, and runs them in full.
+// A test that has run a sample says so in the output of go test -v. scripts/check-all runs every package whose tests
+// import this one in full. It does so without the build tag slow, so a slow test has only one size.
 package suite
 
-import (
-	"os"
-	"testing"
-)
-
-func isFull() bool { return slow && os.Getenv("INTERLEAVE_TEST_SAMPLE") == "" }
+import "testing"
 
 // Choose returns quick for a sample, and otherwise full.
-func Choose[T any](t testing.TB, quick, full T) T { return choose(t, isFull(), quick, full) }
-
-// ChooseReleases is Choose for the files of earlier releases. It ignores INTERLEAVE_TEST_SAMPLE, because each release is a
-// promise of its own.
-func ChooseReleases[T any](t testing.TB, quick, full T) T { return choose(t, slow, quick, full) }
-
-func choose[T any](t testing.TB, all bool, quick, full T) T {
-	if all {
+func Choose[T any](t testing.TB, quick, full T) T {
+	if isFull {
 		return full
 	}
 	t.Attr("size", "quick")
 	return quick
 }
 
-// SkipInSample skips a slow test that is too long for .ci/run and has no sample. It is not for a test of confinement, of
-// lost files or of earlier releases.
+// ChooseReleases is Choose for the files of earlier releases.
+func ChooseReleases[T any](t testing.TB, quick, full T) T { return Choose(t, quick, full) }
+
+// SkipInSample skips a slow test that is too long for .ci/run and has no sample.
 func SkipInSample(t testing.TB) {
 	t.Helper()
-	if !isFull() {
-		t.Skip("too long for .ci/run: scripts/check-all slow runs it")
+	if !isFull {
+		t.Skip("too long for .ci/run: scripts/check-all runs it")
 	}
 }
 

@@ -1,0 +1,5 @@
+//go:build long
+
+package suite
+
+const isFull = true

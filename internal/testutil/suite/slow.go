@@ -1,5 +1,0 @@
-//go:build slow
-
-package suite
-
-const slow = true
