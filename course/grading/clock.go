@@ -32,7 +32,7 @@ func startClock(ctx context.Context, worker *pool.Process, limit time.Duration) 
 	c.ctx, c.cancel = context.WithCancelCause(ctx)
 	go func() {
 		defer worker.Stop()
-		meter, ticks := busytime.Meter{Pid: worker.Pid()}, time.Tick(tick)
+		meter, ticks := busytime.Meter{Pid: worker.Pid()}, busytime.Tick(tick)
 		for used, wall := time.Duration(0), tick; ; wall += tick {
 			select {
 			case <-c.ctx.Done():

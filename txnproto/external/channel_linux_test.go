@@ -31,7 +31,7 @@ var echoes = []struct{ file, tool, before, method string }{
 }
 
 // Messages have sizes around that of the buffer, and both sides pause for about as long as the other polls. A lost wakeup
-// ends in the time limit of the call.
+// makes the test hang.
 func TestChannelLosesNothing(t *testing.T) {
 	for _, e := range echoes {
 		t.Run(e.file, func(t *testing.T) {
@@ -44,7 +44,6 @@ func TestChannelLosesNothing(t *testing.T) {
 				t.Fatal("the library has not accepted the buffer")
 			}
 			exchange := func(request string, replies ...string) {
-				defer c.await(callLimit)()
 				c.channel.send([]byte(request + "\n"))
 				for _, want := range replies {
 					if got, err := c.readLine(); err != nil || string(got) != want {

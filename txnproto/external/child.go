@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/busytime"
 	"interleave/internal/base/input"
 	"interleave/internal/base/memlimit"
 	"interleave/internal/base/sandbox"
@@ -32,6 +33,9 @@ const (
 
 	maxErrorLines = 12
 )
+
+// librarySeconds returns a limit as the argument of a library, which enforces it.
+func librarySeconds(limit time.Duration) float64 { return limit.Seconds() * busytime.ChildFactor }
 
 // child is a running copy of a program. It is used under the lock of that program.
 type child struct {

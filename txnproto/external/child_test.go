@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/busytime"
 	"interleave/internal/base/userbug"
 	"interleave/internal/testutil/platform"
 	"interleave/txnproto"
@@ -24,10 +25,15 @@ func TestMain(m *testing.M) {
 	if strings.HasPrefix(platform.Program(), "child") {
 		os.Exit(actAsChild())
 	}
+	busytime.Tick = func(time.Duration) <-chan time.Time { return ticks }
+	busytime.ChildFactor = 1000
 	code := m.Run()
 	Close()
 	os.Exit(code)
 }
+
+// ticks is the supervisor's clock, which stands still unless a test sends to it.
+var ticks = make(chan time.Time)
 
 func actAsChild() int {
 	script, _ := os.ReadFile(stem(os.Args[0]) + ".script")

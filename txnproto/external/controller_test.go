@@ -201,20 +201,31 @@ func TestPendingEventsCountAsMemory(t *testing.T) {
 }
 
 func TestEndlessCall(t *testing.T) {
-	s := load(t, "", "access 1 read 7 => HANG") // The probe of Load reads another key, or it would wait for the real limit.
-	if err := s.ensureChild(); err != nil {
-		t.Fatal(err)
-	}
+	s := load(t, "", "access 1 read 7 => HANG") // The probe of Load reads another key, or it would never end.
+	s.play(1, "t1 read 1")
 	c := s.child
-	go func() { // It stands in for the supervisor, whose ticks would take ten seconds.
-		for !c.timedOut.Load() {
-			if log := s.log(); strings.Contains(log, "read 7") {
-				c.tick(callLimit)
-			}
+	const allowed = int(callLimit / tickEvery)
+	for range allowed + 2 {
+		ticks <- time.Time{}
+	}
+	if c.timedOut.Load() {
+		t.Fatal("the time between two calls counts")
+	}
+	sent := make(chan int)
+	go func() {
+		for !strings.Contains(s.log(), "read 7") {
 			time.Sleep(time.Millisecond)
 		}
+		n := 0
+		for ; !c.timedOut.Load(); n++ {
+			ticks <- time.Time{}
+		}
+		sent <- n
 	}()
 	if bug := bugOf(t, func() { s.play(1, "t1 read 7") }); !bug.Hang || !strings.Contains(bug.Text, "has not replied for 10s") {
 		t.Errorf("got %+v, want a hang", bug)
+	}
+	if n := <-sent; n < allowed-1 { // The last of the earlier ticks may count too.
+		t.Errorf("the call has ended after %d ticks, want %d", n, allowed)
 	}
 }

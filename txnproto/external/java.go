@@ -105,7 +105,7 @@ func (p *program) javaCommand() (*exec.Cmd, error) {
 		jvm = "java"
 	}
 	class, _ := javaClass(p.Path)
-	return exec.Command(jvm, append(p.jvmOptions(), "-ea", "-classpath", p.Built, stem(java.libraryName), class, fmt.Sprint(libraryCallLimit.Seconds()))...), nil
+	return exec.Command(jvm, append(p.jvmOptions(), "-ea", "-classpath", p.Built, stem(java.libraryName), class, fmt.Sprint(librarySeconds(libraryCallLimit)))...), nil
 }
 
 // javaModules returns the other files that the compiler has read for the classes in built.

@@ -39,7 +39,7 @@ func (p *program) pythonCommand() (*exec.Cmd, error) {
 	if err != nil {
 		return nil, err
 	}
-	bootstrap := fmt.Sprintf(pythonBootstrap, strings.Join(pythonModules, " "), libraryCallLimit.Seconds(), libraryStartLimit.Seconds())
+	bootstrap := fmt.Sprintf(pythonBootstrap, strings.Join(pythonModules, " "), librarySeconds(libraryCallLimit), librarySeconds(libraryStartLimit))
 	cmd := exec.Command(interpreter, "-B", "-c", bootstrap, p.file())
 	var given string
 	if p.workspace == nil {

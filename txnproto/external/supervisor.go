@@ -49,7 +49,7 @@ func startSupervising() {
 			}
 		}()
 		go func() {
-			for range time.Tick(tickEvery) {
+			for range busytime.Tick(tickEvery) {
 				s.mu.Lock()
 				for _, c := range s.children {
 					c.tick(tickEvery)
