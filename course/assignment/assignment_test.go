@@ -173,11 +173,16 @@ func TestFlagsNarrowTheFile(t *testing.T) {
 	}
 }
 
-// failures applies an assignment with the quickest properties, and returns the names of those that fail.
+// failures applies an assignment, and returns the names of the properties that fail. Of the general properties, it checks only
+// those that the assignment requires.
 func failures(t *testing.T, protocol, text string) (names []string, points float64) {
-	a := parse(t, "waive: [fuzz, determinism, random-runs, larger-schedules, recovery, wakeups, release]\nshards: 1\n"+text)
+	a := parse(t, "shards: 1\n"+text)
 	test := &prototest.Test{Protocol: txnproto.MustProtocol(protocol), Search: property.Search{Schedules: 1}, Engine: sim.Run, Progress: func(string) {}}
 	a.Apply(t.Context(), test)
+	test.Plan = func(all []string) {
+		general := slices.Clone(all[:len(all)-len(test.Further)])
+		test.Search.Waived = slices.DeleteFunc(general, func(name string) bool { return slices.Contains(test.Required, name) })
+	}
 	r, err := test.Run(t.Context(), func(r prototest.Result) {
 		if r.Status == prototest.Failed {
 			names = append(names, r.Name)
@@ -193,7 +198,7 @@ func failures(t *testing.T, protocol, text string) (names []string, points float
 func TestWhatFailsAndWhatItCosts(t *testing.T) {
 	const (
 		two = "schedules:\n- {schedule: w1(x) w2(x), expect: T2 waits}\n- {schedule: w1(x) w2(x), expect: T1 commits}\n"
-		run = "run: {distribution: uniform, requests: 200, clients: 4}\n"
+		run = "run: {distribution: uniform, requests: 50, warmup: 10ms, clients: 4}\n"
 	)
 	for _, c := range []struct{ protocol, text, want string }{
 		{"2pl", two, "[] 100"},
@@ -206,8 +211,8 @@ func TestWhatFailsAndWhatItCosts(t *testing.T) {
 		{"2pl", "isolation: snapshot", "[] 100"},
 		{"2pl", two + run + "goal: throughput > 1", "[] 100"},
 		{"2pl", "run: {distribution: uniform, clients: 12, mpl: 4, admission-order: lifo, replication: none}\ngoal: throughput > 1\npoints: {properties: 1, goal: 4}", "[goal] 1"},
-		{"2pl", "run: {distribution: uniform, requests: 200, write-path: buffered}", "[] 100"},
-		{"2pl-ordered", "run: {distribution: uniform, requests: 200, write-path: buffered}", "[run] 50"},
+		{"2pl", "run: {distribution: uniform, requests: 50, warmup: 10ms, clients: 4, write-path: buffered}", "[] 100"},
+		{"2pl-ordered", "run: {distribution: uniform, requests: 50, warmup: 10ms, clients: 4, write-path: buffered}", "[run] 50"},
 		{"2pl", two + run + "goal: throughput > 1, p99 < 1us\npoints: {properties: 1, schedules: 2, goal: 4}", "[goal] 3"},
 		{"2pl-nowait", two + run + "goal: throughput > 1\npoints: {properties: 1, schedules: 2, goal: 4}", "[schedule-1] 2"},
 	} {

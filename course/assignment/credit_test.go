@@ -13,7 +13,7 @@ func TestPointsMeasureWhatIsAdded(t *testing.T) {
 		younger = "- {schedule: b1 b2 w1(x) w2(x) c1 c2, expect: T2 waits}\n"
 		four    = "points: {properties: 20, schedules: 80}\nschedules:\n" + shared + older + younger +
 			"- {schedule: b1 b2 r1(x) w2(x) c1 c2, expect: T2 waits}\n"
-		goal = "run: {distribution: uniform, requests: 200, clients: 4}\ngoal: throughput "
+		goal = "run: {distribution: uniform, requests: 50, warmup: 10ms, clients: 4}\ngoal: throughput "
 	)
 	for _, c := range []struct{ protocol, text, want string }{
 		{"2pl", four, "[] 100"},
