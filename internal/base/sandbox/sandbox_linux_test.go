@@ -130,7 +130,7 @@ func fill(memory []byte) error {
 }
 
 func pause() error {
-	time.Sleep(time.Minute)
+	time.Sleep(5 * time.Minute)
 	return nil
 }
 
@@ -149,15 +149,15 @@ func startSeveral(n int, probe string) error {
 	return pause()
 }
 
-const limit = 100 * memlimit.MB
+const limit = 40 * memlimit.MB
 
 var excessive = map[string]func() error{
-	"private memory": func() error { return fill(make([]byte, 110<<20)) },
+	"private memory": func() error { return fill(make([]byte, 44<<20)) },
 	"shared memory": func() error {
-		memory, _ := unix.Mmap(-1, 0, 110<<20, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_SHARED|unix.MAP_ANON)
+		memory, _ := unix.Mmap(-1, 0, 44<<20, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_SHARED|unix.MAP_ANON)
 		return fill(memory)
 	},
-	"a part":          func() error { return fill(make([]byte, 40<<20)) },
+	"a part":          func() error { return fill(make([]byte, 14<<20)) },
 	"memory of three": func() error { return startSeveral(3, "a part") },
 	"a named file":    func() error { return writeFile(func(f *os.File) error { return f.Close() }) },
 	"a removed file":  func() error { return writeFile(func(f *os.File) error { return os.Remove(f.Name()) }) },
@@ -171,7 +171,7 @@ func writeFile(then func(*os.File) error) error {
 		f, _ := os.Create(name)
 		defer runtime.KeepAlive(f)
 		block := make([]byte, 1<<20)
-		for range 60 {
+		for range 22 {
 			_, _ = f.Write(block)
 		}
 		if err := then(f); err != nil {
@@ -213,7 +213,7 @@ func newWorld(t *testing.T) *world {
 	}
 	t.Cleanup(func() { _, _, _, _ = tcp.Close(), local.Close(), bystander.Process.Kill(), bystander.Wait() })
 	return &world{
-		Sandbox{Readable: []string{dir + "/runtime", "/lib", "/lib64", "/usr/lib", "/usr/lib64", "/missing"}, Scratch: dir + "/scratch", Memory: limit},
+		Sandbox{Readable: []string{dir + "/runtime", "/lib", "/lib64", "/usr/lib", "/usr/lib64", "/missing"}, Scratch: dir + "/scratch", Memory: 10 * memlimit.GB},
 		[]string{strconv.Itoa(bystander.Process.Pid), strconv.Itoa(tcp.Addr().(*net.TCPAddr).Port)},
 	}
 }
@@ -260,7 +260,7 @@ func TestRefusals(t *testing.T) {
 func TestLimitsCoverTheGroup(t *testing.T) {
 	w := newWorld(t)
 	for probe, want := range map[string]string{
-		"private memory": "100 MB", "shared memory": "100 MB", "memory of three": "100 MB",
+		"private memory": "40 MB", "shared memory": "40 MB", "memory of three": "40 MB",
 		"a named file": "files count", "a removed file": "files count", "processes": "more than 64 processes",
 	} {
 		if w.Memory = limit; probe == "processes" {
