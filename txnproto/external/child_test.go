@@ -124,16 +124,23 @@ func writeChild(t *testing.T, script ...string) string {
 	return path
 }
 
-func load(t *testing.T, declarations string, rules ...string) scripted {
+// writeWrappedChild is like writeChild, but returns a shell script that executes the child. A program is hashed at every start,
+// which takes long for the test binary.
+func writeWrappedChild(t *testing.T, script ...string) string {
 	t.Helper()
-	path := writeChild(t, append([]string{greeting + ";" + declarations + ";ready"}, rules...)...)
-	if runtime.GOOS != "windows" { // A program is hashed at every start, so a script stands for the large test binary.
+	path := writeChild(t, script...)
+	if runtime.GOOS != "windows" {
 		path += ".sh"
 		if err := os.WriteFile(path, []byte("#!/bin/sh\nexec \"${0%.sh}\"\n"), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
-	return loadChild(t, path)
+	return path
+}
+
+func load(t *testing.T, declarations string, rules ...string) scripted {
+	t.Helper()
+	return loadChild(t, writeWrappedChild(t, append([]string{greeting + ";" + declarations + ";ready"}, rules...)...))
 }
 
 func loadChild(t *testing.T, path string) scripted {

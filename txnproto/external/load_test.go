@@ -109,7 +109,7 @@ func TestNames(t *testing.T) {
 }
 
 func TestHashCoversTheSources(t *testing.T) {
-	path := writeChild(t, greeting+"; source rules.txt; ready", "access => EXIT")
+	path := writeWrappedChild(t, greeting+"; source rules.txt; ready", "access => EXIT")
 	dir := filepath.Dir(path)
 	writeFile(t, dir, "rules.txt", "one\r\n")
 	if _, err := Load([]string{path}, nil); err != nil {
