@@ -11,15 +11,17 @@ import (
 	"interleave/sim/pool"
 )
 
-const (
+// The grace periods are variables only so that a test of signals can lengthen them.
+var (
 	// workerGrace is shorter than the pool's grace period, because a worker that the pool has to kill
 	// leaves its temporary files behind.
 	workerGrace = pool.Grace * 2 / 3
 	// reportGrace is longer than the pool's grace period, so that the finished runs can be printed.
 	reportGrace = pool.Grace * 2
-	// hangLimit is how long a method of a user's protocol in Go may take.
-	hangLimit = 30 * time.Second
 )
+
+// hangLimit is how long a method of a user's protocol in Go may take.
+const hangLimit = 30 * time.Second
 
 // signalContext returns a context that is cancelled by the first SIGINT, SIGTERM or SIGHUP.
 //

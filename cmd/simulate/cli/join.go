@@ -17,10 +17,11 @@ import (
 	"interleave/experiments/realcluster/transport"
 )
 
+// stopGrace lets nodes stop and remove their files after an interrupt.
+var stopGrace = node.StopLimit + reportGrace
+
 const (
-	joinName = "join"
-	// stopGrace lets nodes stop and remove their files after an interrupt.
-	stopGrace   = node.StopLimit + reportGrace
+	joinName    = "join"
 	maxKeyBytes = 4096
 	keyValues   = "a file with a random secret, or - for standard input"
 	hostValues  = "a host name or an IP address that the other nodes can reach, without a port"

@@ -33,6 +33,9 @@ import (
 // engineVariable chooses the engine of a process that a test starts.
 const engineVariable = "SIMULATE_TEST_ENGINE"
 
+// hangGuard is how long a test waits for something that must happen. Only a failing test waits that long.
+const hangGuard = 5 * time.Minute
+
 // TestMain makes the test binary the command when it is started as such: by
 // tests, and by the command itself for its workers.
 func TestMain(m *testing.M) {
@@ -52,6 +55,10 @@ func TestMain(m *testing.M) {
 	engines := map[string]pool.Engine{"": sim.Run, "shared": shared, "brief": brief, "panic": panics, "chatty": chatty, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
 	if os.Getenv(engineVariable) == "chatty" && os.Args[1] == pool.WorkerCommand {
 		fmt.Print(`{"result": {}} before Main`)
+	}
+	if slices.Contains([]string{"slow", "stuck2", "stuck4"}, os.Getenv(engineVariable)) {
+		// These engines return when they are interrupted, which a busy machine can delay beyond the usual grace periods.
+		workerGrace, reportGrace = time.Hour, time.Hour
 	}
 	runProcess(engines[os.Getenv(engineVariable)])
 }
@@ -88,7 +95,7 @@ func panics(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
 func greedy(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 	keys, err := strconv.Atoi(r.Get("keys"))
 	table := make([]byte, keys*1e6)
-	time.Sleep(time.Minute)
+	time.Sleep(hangGuard)
 	runtime.KeepAlive(table)
 	return fakeResult(r, reports.VerdictOK), err
 }

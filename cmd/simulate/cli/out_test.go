@@ -25,10 +25,14 @@ import (
 	"interleave/sim/spec"
 )
 
-// stuckAfter carries out the runs of the first seeds, and never ends those of others.
+// stuckAfter carries out the runs of the first seeds, and never ends those of others. Each of these creates a file
+// stuck-SEED in the working directory.
 func stuckAfter(last rng.Seed) pool.Engine {
 	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if r.Seed > last {
+			if err := os.WriteFile(fmt.Sprint("stuck-", r.Seed), nil, 0o600); err != nil {
+				return nil, err
+			}
 			return slow(ctx, r, o)
 		}
 		return sim.Run(ctx, r, o)

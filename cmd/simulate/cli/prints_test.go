@@ -41,7 +41,7 @@ func chatty(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, erro
 	if r.Seed == 9 {
 		fmt.Fprintln(os.Stderr, "fatal error: out of memory")
 		go panic("the engine broke")
-		time.Sleep(time.Minute)
+		time.Sleep(hangGuard)
 	}
 	for _, printLine := range printers {
 		for _, text := range misleadingPrints {

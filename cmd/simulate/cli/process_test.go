@@ -125,7 +125,8 @@ func TestSignalSentTwice(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	waitFor(t, filepath.Join(dir, "kept", "2pl-*"), 2)
+	// A worker gets its next run only after the command has received its result.
+	waitFor(t, filepath.Join(dir, "stuck-*"), 2)
 	for range 2 {
 		if err := platform.Interrupt(cmd.Process, syscall.SIGTERM); err != nil && !errors.Is(err, os.ErrProcessDone) {
 			t.Fatal(err)
@@ -167,7 +168,7 @@ func TestInterruptWhileWaitingForInput(t *testing.T) {
 		if err := platform.Interrupt(cmd.Process, syscall.SIGTERM); err != nil {
 			t.Fatal(err)
 		}
-		late := time.AfterFunc(time.Minute, func() { _ = cmd.Process.Kill() })
+		late := time.AfterFunc(hangGuard, func() { _ = cmd.Process.Kill() })
 		err = cmd.Wait()
 		late.Stop()
 		if cmd.ProcessState.ExitCode() != exitInterrupt || errs.String() != "simulate: interrupted\n" {
@@ -186,25 +187,11 @@ func TestWorkersEndWithTheirParent(t *testing.T) {
 			t.Fatal(err)
 		}
 		_ = cmd.Wait() // it was killed
-		if !becomesEmpty(t, dir) {
-			t.Errorf("%s workers go on", engine)
-		}
+		waitUntil(t, "the "+engine+" workers have removed their files", func() bool {
+			files, err := os.ReadDir(dir)
+			return err == nil && len(files) == 0
+		})
 	}
-}
-
-func becomesEmpty(t *testing.T, dir string) bool {
-	t.Helper()
-	for range 1000 {
-		files, err := os.ReadDir(dir)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(files) == 0 {
-			return true
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	return false
 }
 
 // TestWorkersOfAReplacedProgram are what their parent is, not what stands in its place.
@@ -342,11 +329,17 @@ func waitForFiles(t *testing.T, dir string, n int) {
 // waitFor returns when there are n files of a pattern.
 func waitFor(t *testing.T, pattern string, n int) {
 	t.Helper()
-	for range 3000 {
-		if files, err := filepath.Glob(pattern); err == nil && len(files) >= n {
-			return
+	waitUntil(t, "enough files match "+pattern, func() bool {
+		files, err := filepath.Glob(pattern)
+		return err == nil && len(files) >= n
+	})
+}
+
+func waitUntil(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	for began := time.Now(); !holds(); time.Sleep(10 * time.Millisecond) {
+		if time.Since(began) > hangGuard {
+			t.Fatal("gave up waiting until " + what)
 		}
-		time.Sleep(10 * time.Millisecond)
 	}
-	t.Fatal("nothing is written")
 }
