@@ -11,41 +11,39 @@ import (
 	"interleave/internal/testutil/released"
 )
 
-func TestCompareWithAnEarlierRelease(t *testing.T) {
-	eachRelease(t, "spec-designs.yaml", func(t *testing.T, path string) {
-		dir, stored := t.TempDir(), filepath.Join(filepath.Dir(path), "results-designs.json")
-		repeat := func(spec string) string {
-			file, results := filepath.Join(dir, "spec.yaml"), filepath.Join(dir, "new.json")
-			if err := os.WriteFile(file, []byte(spec), 0o644); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(results, []byte(stdoutOf(t, "run", "--spec", file, "--jobs", "1", "--format", "json")), 0o644); err != nil {
-				t.Fatal(err)
-			}
-			out, errs, _ := command(nil, "", "compare", stored, results)
-			return oneLine(out + errs)
+func checkComparisonWithItsRelease(t *testing.T, path string) {
+	dir, stored := t.TempDir(), filepath.Join(filepath.Dir(path), "results-designs.json")
+	repeat := func(spec string) string {
+		file, results := filepath.Join(dir, "spec.yaml"), filepath.Join(dir, "new.json")
+		if err := os.WriteFile(file, []byte(spec), 0o644); err != nil {
+			t.Fatal(err)
 		}
-		pinned, identical := fileText(t, path), 0
-		for _, protocol := range jsonValues(t, fileText(t, stored))[".runs[].spec.protocol"] {
-			if !wasCorrected(protocol.(string), filepath.Dir(path)) {
-				identical++
-			}
+		if err := os.WriteFile(results, []byte(stdoutOf(t, "run", "--spec", file, "--jobs", "1", "--format", "json")), 0o644); err != nil {
+			t.Fatal(err)
 		}
-		want := fmt.Sprintf("%d of 8 runs identical to the baseline", identical)
-		if identical == 8 {
-			want = "8 runs, identical to the baseline"
+		out, errs, _ := command(nil, "", "compare", stored, results)
+		return oneLine(out + errs)
+	}
+	pinned, identical := fileText(t, path), 0
+	for _, protocol := range jsonValues(t, fileText(t, stored))[".runs[].spec.protocol"] {
+		if !wasCorrected(protocol.(string), filepath.Dir(path)) {
+			identical++
 		}
-		// The version pins everything but the former rule for starvation, which leaves the events as they are.
-		const formerRule = "settings that differ: starvation-rule late → overtaken The results"
-		if out := repeat(pinned); !strings.Contains(out, want) || strings.Contains(strings.Replace(out, formerRule, "", 1), "settings that differ") {
-			t.Errorf("with the version pinned: %s", out)
-		}
-		out := repeat(regexp.MustCompile(`(?m)^(version:|#).*\n`).ReplaceAllString(pinned, ""))
-		newDefaults := filepath.Dir(path) == "0.4.0"
-		if strings.Contains(out, "logic client → node (calvin, aria)") != newDefaults || strings.Contains(out, "MISSING") || strings.Contains(out, "only in the new") {
-			t.Errorf("with today's defaults: %s", out)
-		}
-	})
+	}
+	want := fmt.Sprintf("%d of 8 runs identical to the baseline", identical)
+	if identical == 8 {
+		want = "8 runs, identical to the baseline"
+	}
+	// The version pins everything but the former rule for starvation, which leaves the events as they are.
+	const formerRule = "settings that differ: starvation-rule late → overtaken The results"
+	if out := repeat(pinned); !strings.Contains(out, want) || strings.Contains(strings.Replace(out, formerRule, "", 1), "settings that differ") {
+		t.Errorf("with the version pinned: %s", out)
+	}
+	out := repeat(regexp.MustCompile(`(?m)^(version:|#).*\n`).ReplaceAllString(pinned, ""))
+	newDefaults := filepath.Dir(path) == "0.4.0"
+	if strings.Contains(out, "logic client → node (calvin, aria)") != newDefaults || strings.Contains(out, "MISSING") || strings.Contains(out, "only in the new") {
+		t.Errorf("with today's defaults: %s", out)
+	}
 }
 
 func TestCompareSeesAnEditedMetric(t *testing.T) {

@@ -3,7 +3,6 @@ package cli
 import (
 	"encoding/json"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,8 +10,6 @@ import (
 
 	"interleave/internal/base/semver"
 	"interleave/internal/testutil/platform"
-	"interleave/internal/testutil/released"
-	"interleave/internal/testutil/suite"
 	"interleave/sim/pool/store"
 )
 
@@ -51,37 +48,22 @@ func wantOutput(t *testing.T, line string, code int, texts ...string) {
 	}
 }
 
-// Every file of results keeps its values when it is read and written, and every directory is reported with all its runs.
-// The default suite leaves out the files of the manuals.
-func TestEveryStoredResultOpensWhole(t *testing.T) {
-	versions := released.Versions(t)
-	enterReleases(t, versions...)
-	for _, version := range versions {
-		t.Run(version, func(t *testing.T) {
-			roots := []string{version}
-			if store.Exists(version, "manual.commands") && suite.ChooseReleases(t, false, true) {
-				roots = append(roots, t.TempDir())
-				if err := os.CopyFS(roots[1], released.Manual(t, version)); err != nil {
-					t.Fatal(err)
-				}
-			}
-			files := 0
-			visit := func(path string, _ fs.DirEntry, err error) error {
-				switch kind := kindAt(path); {
-				case kind == resultsFile || strings.HasSuffix(path, store.RunSuffix):
-					files++
-					wantWholeFile(t, path)
-				case kind == sweepDir, kind == measuredDir, kind == searchDir:
-					wantWholeDirectory(t, path, kind)
-				}
-				return err
-			}
-			for _, root := range roots {
-				if err := filepath.WalkDir(root, visit); err != nil || files == 0 {
-					t.Fatalf("%d files of results in %s: %v", files, root, err)
-				}
-			}
-		})
+// Every file of results below root keeps its values when it is read and written, and every directory is reported with all
+// its runs.
+func checkResultsBelow(t *testing.T, root string) {
+	files := 0
+	err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
+		switch kind := kindAt(path); {
+		case kind == resultsFile || strings.HasSuffix(path, store.RunSuffix):
+			files++
+			wantWholeFile(t, path)
+		case kind == sweepDir, kind == measuredDir, kind == searchDir:
+			wantWholeDirectory(t, path, kind)
+		}
+		return err
+	})
+	if err != nil || files == 0 {
+		t.Fatalf("%d files of results in %s: %v", files, root, err)
 	}
 }
 
@@ -123,29 +105,24 @@ func wantWholeDirectory(t *testing.T, dir string, kind *fileKind) {
 	}
 }
 
-func TestStoredResults(t *testing.T) {
-	eachRelease(t, "results*.json", func(t *testing.T, path string) {
-		wantValues(t, fileText(t, path), stdoutOf(t, "report", path, "--format", "json"), "")
-		wantOutput(t, "compare --exact "+path+" "+path, exitOK, "identical to the baseline")
-	})
-	wantOutput(t, "report 0.1.0/results.json 0.2.0/results.json", exitOK, "this report mixes builds")
+func checkStoredResultFile(t *testing.T, path string) {
+	wantValues(t, fileText(t, path), stdoutOf(t, "report", path, "--format", "json"), "")
+	wantOutput(t, "compare --exact "+path+" "+path, exitOK, "identical to the baseline")
 }
 
-func TestStoredSpecs(t *testing.T) {
-	eachRelease(t, "spec*.yaml", func(t *testing.T, path string) {
-		release, results := filepath.Dir(path), strings.NewReplacer("spec", "results", ".yaml", ".json").Replace(path)
-		stored, got := fileText(t, results), stdoutOf(t, "run", "--spec", path, "--jobs", "1", "--format", "json")
-		wantValues(t, stored, got, ".runs[].spec.")
-		if release == "0.1.0" { // 0.2.0 changed the cost model
-			return
+func checkStoredSpecs(t *testing.T, path string) {
+	release, results := filepath.Dir(path), strings.NewReplacer("spec", "results", ".yaml", ".json").Replace(path)
+	stored, got := fileText(t, results), stdoutOf(t, "run", "--spec", path, "--jobs", "1", "--format", "json")
+	wantValues(t, stored, got, ".runs[].spec.")
+	if release == "0.1.0" { // 0.2.0 changed the cost model
+		return
+	}
+	then, now := jsonValues(t, stored), jsonValues(t, got)
+	for i, protocol := range then[".runs[].spec.protocol"] {
+		if changed := then[".runs[].digest"][i] != now[".runs[].digest"][i]; changed != wasCorrected(protocol.(string), release) {
+			t.Errorf("%s: the digest has changed: %v", protocol, changed)
 		}
-		then, now := jsonValues(t, stored), jsonValues(t, got)
-		for i, protocol := range then[".runs[].spec.protocol"] {
-			if changed := then[".runs[].digest"][i] != now[".runs[].digest"][i]; changed != wasCorrected(protocol.(string), release) {
-				t.Errorf("%s: the digest has changed: %v", protocol, changed)
-			}
-		}
-	})
+	}
 }
 
 // wasCorrected reports whether a later release corrected a protocol's model, so that no version restores the
@@ -193,92 +170,79 @@ func verifyOneRun(t *testing.T, path string) {
 	wantOutput(t, "verify "+path, exitOK, "1 run reproduced: identical events")
 }
 
-func TestStoredDirectories(t *testing.T) {
-	eachRelease(t, "out*/*"+store.RunSuffix, func(t *testing.T, path string) {
-		dir := filepath.Dir(path)
-		out, errs, code := command(nil, "", "report", dir, "--format", "json")
-		if code != exitOK || errs != "" {
-			t.Fatalf("report: exit %d: %s", code, errs)
-		}
-		wantValues(t, fileText(t, path), out, ".runs[]")
-		if filepath.Base(dir) == "out-sql" {
-			verifyProcedures(t, dir, 1)
-			return
-		}
-		verifyOneRun(t, dir)
-	})
-	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
+func checkStoredDirectory(t *testing.T, path string) {
+	dir := filepath.Dir(path)
+	out, errs, code := command(nil, "", "report", dir, "--format", "json")
+	if code != exitOK || errs != "" {
+		t.Fatalf("report: exit %d: %s", code, errs)
+	}
+	wantValues(t, fileText(t, path), out, ".runs[]")
+	if filepath.Base(dir) == "out-sql" {
+		verifyProcedures(t, dir, 1)
+		return
+	}
+	verifyOneRun(t, dir)
 }
 
 // In the samples since 0.8.0, some requests starve, so that their metrics of starvation are read too.
-func TestStoredContendedRuns(t *testing.T) {
-	eachRelease(t, "measure", func(t *testing.T, path string) { // Only those releases have this directory.
-		release := filepath.Dir(path)
-		nights, _ := filepath.Glob(release + "/nightly/nights/*/results.json")
-		for _, stored := range []string{release + "/out", release + "/results.json", slices.Max(nights)} {
-			if starved := jsonValues(t, stdoutOf(t, "report", stored, "--format", "json"))[".runs[].starved_count"]; starved[0] == 0.0 {
-				t.Errorf("%s: no request starved", stored)
-			}
-			verifyOneRun(t, stored)
+func checkStoredContendedRuns(t *testing.T, path string) {
+	release := filepath.Dir(path)
+	nights, _ := filepath.Glob(release + "/nightly/nights/*/results.json")
+	for _, stored := range []string{release + "/out", release + "/results.json", slices.Max(nights)} {
+		if starved := jsonValues(t, stdoutOf(t, "report", stored, "--format", "json"))[".runs[].starved_count"]; starved[0] == 0.0 {
+			t.Errorf("%s: no request starved", stored)
 		}
-	})
+		verifyOneRun(t, stored)
+	}
 }
 
 // Each file of simulate measure --out opens with the command that reads it.
-func TestStoredMeasurements(t *testing.T) {
-	eachRelease(t, "measure", func(t *testing.T, dir string) {
-		results, table, fitted := dir+"/"+store.ResultsFile, dir+"/"+store.TableFile, dir+"/"+store.CalibratedFile
-		stored := fileText(t, results)
-		wantValues(t, stored, stdoutOf(t, "report", results, "--format", "json"), "")
-		wantOutput(t, "report "+results+" --html "+filepath.Join(t.TempDir(), "report.html"), exitOK, "2pl measured", "predicted")
-		wantOutput(t, "compare --exact "+results+" "+results, exitOK, "identical to the baseline")
-		wantOutput(t, "report "+dir+" --require throughput>1", exitOK, "2pl measured", "predicted", "in 1 run")
-		wantOutput(t, "compare --exact "+dir+" "+results, exitOK, "identical to the baseline")
-		for _, path := range []string{dir, results} {
-			wantOutput(t, "verify "+path, exitOK, "1 prediction reproduced", "measurements cannot be repeated")
-		}
-		wantOutput(t, "calibrate "+table+" --spec "+fitted, exitOK, "Predicted 1 row")
+func checkStoredMeasurement(t *testing.T, dir string) {
+	results, table, fitted := dir+"/"+store.ResultsFile, dir+"/"+store.TableFile, dir+"/"+store.CalibratedFile
+	stored := fileText(t, results)
+	wantValues(t, stored, stdoutOf(t, "report", results, "--format", "json"), "")
+	wantOutput(t, "report "+results+" --html "+filepath.Join(t.TempDir(), "report.html"), exitOK, "2pl measured", "predicted")
+	wantOutput(t, "compare --exact "+results+" "+results, exitOK, "identical to the baseline")
+	wantOutput(t, "report "+dir+" --require throughput>1", exitOK, "2pl measured", "predicted", "in 1 run")
+	wantOutput(t, "compare --exact "+dir+" "+results, exitOK, "identical to the baseline")
+	for _, path := range []string{dir, results} {
+		wantOutput(t, "verify "+path, exitOK, "1 prediction reproduced", "measurements cannot be repeated")
+	}
+	wantOutput(t, "calibrate "+table+" --spec "+fitted, exitOK, "Predicted 1 row")
 
-		// The fitted spec repeats the prediction.
-		again := jsonValues(t, stdoutOf(t, "run", "--spec", fitted, "--format", "json"))[".runs[].digest"]
-		if digests := jsonValues(t, stored)[".runs[].digest"]; len(again) != 1 || !slices.Contains(digests, again[0]) {
-			t.Errorf("%s gives the digests %v, want one of %v", fitted, again, digests)
-		}
-	})
+	// The fitted spec repeats the prediction.
+	again := jsonValues(t, stdoutOf(t, "run", "--spec", fitted, "--format", "json"))[".runs[].digest"]
+	if digests := jsonValues(t, stored)[".runs[].digest"]; len(again) != 1 || !slices.Contains(digests, again[0]) {
+		t.Errorf("%s gives the digests %v, want one of %v", fitted, again, digests)
+	}
 }
 
 // Since 0.9.0, a measurement has slices and checksums, and one that was interrupted names the runs that it lacks.
-func TestStoredMeasurementProcedures(t *testing.T) {
-	eachRelease(t, "unfinished-measurement", func(t *testing.T, unfinished string) {
-		finished := filepath.Dir(unfinished) + "/measure"
-		if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
-			t.Errorf("the slices have the windows %v, want four", windows)
-		}
-		wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "all stored files match their checksums")
+func checkStoredMeasurementProcedure(t *testing.T, unfinished string) {
+	finished := filepath.Dir(unfinished) + "/measure"
+	if windows := jsonValues(t, stdoutOf(t, "report", finished, "--format", "json"))[".runs[].measured.procedure.slices[].window_ns"]; len(windows) != 4 {
+		t.Errorf("the slices have the windows %v, want four", windows)
+	}
+	wantOutput(t, "verify "+finished, exitOK, "1 prediction reproduced", "all stored files match their checksums")
 
-		reported, _, _ := command(nil, "", "report", unfinished, "--format", "json")
-		wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), reported, "")
-		wantOutput(t, "report "+unfinished+" --require goodput>=0", exitInconclusive, "missing:", "--seed 2", "in 1 of 2 runs")
-		wantOutput(t, "verify "+unfinished, exitBadInput, "is unfinished")
-	})
+	reported, _, _ := command(nil, "", "report", unfinished, "--format", "json")
+	wantValues(t, fileText(t, unfinished+"/"+store.ResultsFile), reported, "")
+	wantOutput(t, "report "+unfinished+" --require goodput>=0", exitInconclusive, "missing:", "--seed 2", "in 1 of 2 runs")
+	wantOutput(t, "verify "+unfinished, exitBadInput, "is unfinished")
 }
 
-func TestStoredSurgesAndDeadlines(t *testing.T) {
-	eachRelease(t, "results-surge.json", func(t *testing.T, path string) {
-		stored, again := fileText(t, path), stdoutOf(t, "run", "--spec", filepath.Dir(path)+"/spec-surge.yaml", "--format", "json")
-		for _, field := range []string{"goodput", "misses.", "availability.backlog.", "over_time.backlog"} {
-			wantValues(t, stored, again, ".runs[]."+field)
-		}
-		wantOutput(t, "verify "+path, exitOK, "2 runs reproduced: identical events")
-	})
+func checkStoredSurgesAndDeadlines(t *testing.T, path string) {
+	stored, again := fileText(t, path), stdoutOf(t, "run", "--spec", filepath.Dir(path)+"/spec-surge.yaml", "--format", "json")
+	for _, field := range []string{"goodput", "misses.", "availability.backlog.", "over_time.backlog"} {
+		wantValues(t, stored, again, ".runs[]."+field)
+	}
+	wantOutput(t, "verify "+path, exitOK, "2 runs reproduced: identical events")
 }
 
-func TestStoredConditionalSettings(t *testing.T) {
-	eachRelease(t, "spec-conditional.yaml", func(t *testing.T, path string) {
-		results := filepath.Dir(path) + "/results-conditional.json"
-		wantValues(t, fileText(t, results), stdoutOf(t, "run", "--spec", path, "--format", "json"), ".runs[].conditional_settings")
-		wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events")
-	})
+func checkStoredConditionalSettings(t *testing.T, path string) {
+	results := filepath.Dir(path) + "/results-conditional.json"
+	wantValues(t, fileText(t, results), stdoutOf(t, "run", "--spec", path, "--format", "json"), ".runs[].conditional_settings")
+	wantOutput(t, "verify "+results, exitOK, "2 runs reproduced: identical events")
 }
 
 // 0.10.0 stored one run for both values of a parameter without effect.
@@ -293,16 +257,12 @@ func TestStoredSweepWithMergedRuns(t *testing.T) {
 	}
 }
 
-func TestStoredSweepsOverSeeds(t *testing.T) {
-	eachRelease(t, "two-seeds", func(t *testing.T, dir string) {
-		wantOutput(t, "verify "+dir, exitOK, "runs reproduced: identical events")
-	})
+func checkStoredSweepOverSeeds(t *testing.T, dir string) {
+	wantOutput(t, "verify "+dir, exitOK, "runs reproduced: identical events")
 }
 
-func TestStoredSweepsOfChangedSettings(t *testing.T) {
-	eachRelease(t, "both-logics", func(t *testing.T, dir string) {
-		verifyProcedures(t, dir, 2)
-	})
+func checkStoredSweepOfChangedSettings(t *testing.T, dir string) {
+	verifyProcedures(t, dir, 2)
 }
 
 // 0.4.0 ignored a setting of one run that is now refused.
@@ -312,11 +272,9 @@ func TestStoredRunsThatAreNowRefused(t *testing.T) {
 	})
 }
 
-func TestStoredPeaks(t *testing.T) {
-	eachRelease(t, "peaks", func(t *testing.T, dir string) {
-		wantValues(t, fileText(t, filepath.Dir(dir)+"/results-peaks.json"), stdoutOf(t, "report", dir, "--format", "json"), ".runs[].peak")
-		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "1 run reproduced")
-	})
+func checkStoredPeaks(t *testing.T, dir string) {
+	wantValues(t, fileText(t, filepath.Dir(dir)+"/results-peaks.json"), stdoutOf(t, "report", dir, "--format", "json"), ".runs[].peak")
+	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "1 run reproduced")
 }
 
 func TestStoredHistories(t *testing.T) {
@@ -332,23 +290,27 @@ func TestStoredHistories(t *testing.T) {
 	})
 }
 
-func TestStoredLinks(t *testing.T) {
-	eachRelease(t, "link.txt", func(t *testing.T, path string) {
-		release, link := filepath.Dir(path), oneLine(fileText(t, path))
-		if semver.Compare(release, "0.9.0") >= 0 {
-			wantOutput(t, "run --link "+link, exitOK, "results match the link")
-			return
-		}
-		// These links give no lengths, and the current stopping rule ends their runs elsewhere.
-		wantOutput(t, "run --link "+link, exitOK, "ignoring former rules", "stopping-rule=v1", `results differ from the link, which is from version "`+release)
-		if release == "0.2.0" { // That release did not extend its runs.
-			wantOutput(t, "run --link "+strings.Replace(link, "#", "#extend=none&", 1), exitOK, "results match the link")
-		}
-	})
+func checkStoredLink(t *testing.T, path string) {
+	release, link := filepath.Dir(path), oneLine(fileText(t, path))
+	if semver.Compare(release, "0.9.0") >= 0 {
+		wantOutput(t, "run --link "+link, exitOK, "results match the link")
+		return
+	}
+	// These links give no lengths, and the current stopping rule ends their runs elsewhere.
+	wantOutput(t, "run --link "+link, exitOK, "ignoring former rules", "stopping-rule=v1", `results differ from the link, which is from version "`+release)
+	if release == "0.2.0" { // That release did not extend its runs.
+		wantOutput(t, "run --link "+strings.Replace(link, "#", "#extend=none&", 1), exitOK, "results match the link")
+	}
 }
 
 func TestStoredLabs(t *testing.T) {
 	eachRelease(t, "lab", func(t *testing.T, path string) {
 		wantValues(t, fileText(t, path+".json"), stdoutOf(t, "lab", path, "--format", "json"), "")
 	})
+}
+
+func TestReportsOfFormerResults(t *testing.T) {
+	enterReleases(t, "0.1.0", "0.2.0")
+	wantOutput(t, "report 0.1.0/results.json 0.2.0/results.json", exitOK, "this report mixes builds")
+	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
 }

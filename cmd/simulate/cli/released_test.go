@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/released"
-	"interleave/internal/testutil/suite"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 )
 
 // enterReleases changes to a directory like the one in which the releases were recorded: it has "inputs", and the files of
@@ -37,26 +37,69 @@ func enterReleases(t *testing.T, versions ...string) {
 	t.Chdir(dir)
 }
 
-// eachRelease runs test in the directory of enterReleases, for every file of a release that matches the pattern. The
-// default suite takes only the oldest and the newest of the releases that have such a file.
+// eachRelease runs test in the directory of enterReleases, for every file of a release that matches the pattern.
 func eachRelease(t *testing.T, pattern string, test func(t *testing.T, path string)) {
-	versions := released.Versions(t)
+	inReleases(t, released.Versions(t), pattern, test)
+}
+
+// inReleases is eachRelease for the given releases. The pattern "." matches the directory of a release.
+func inReleases(t *testing.T, versions []string, pattern string, test func(t *testing.T, path string)) {
 	enterReleases(t, versions...)
-	var matches [][]string // by release
+	var paths []string
 	for _, version := range versions {
-		if paths, _ := filepath.Glob(version + "/" + pattern); len(paths) > 0 {
-			matches = append(matches, paths)
-		}
+		matches, _ := filepath.Glob(filepath.Join(version, pattern))
+		paths = append(paths, matches...)
 	}
-	if len(matches) == 0 {
-		t.Fatalf("no release has %s", pattern)
+	if len(paths) == 0 {
+		t.Fatalf("none of the releases %s has %s", versions, pattern)
 	}
-	if len(matches) > 2 {
-		matches = suite.ChooseReleases(t, [][]string{matches[0], matches[len(matches)-1]}, matches)
-	}
-	for _, path := range slices.Concat(matches...) {
+	for _, path := range paths {
 		path := filepath.ToSlash(path) // as in the commands that wrote the files
 		t.Run(path, func(t *testing.T) { test(t, path) })
+	}
+}
+
+// storedFormats has the checks that take too long to run on every release by default. TestEveryRelease, which is slow,
+// runs them on all.
+var storedFormats = []struct {
+	pattern string
+	check   func(t *testing.T, path string)
+	// sample lists the releases that the default tests check. It may be empty.
+	sample string
+}{
+	{".", checkResultsBelow, "0.1.0 0.2.0 0.3.0 0.4.0"},
+	{".", checkStoredSearches, "0.4.0 0.6.0"},
+	{"results*.json", checkStoredResultFile, "0.1.0 0.11.0"},
+	{"results.csv", checkReleasedCSV, "0.1.0 0.11.0"},
+	{"spec*.yaml", checkStoredSpecs, "0.1.0 0.4.0"},
+	{"out*/*" + store.RunSuffix, checkStoredDirectory, "0.2.0 0.8.0"},
+	{"measure", checkStoredContendedRuns, ""},
+	{"measure", checkStoredMeasurement, "0.8.0"},
+	{"unfinished-measurement", checkStoredMeasurementProcedure, "0.9.0"},
+	{"results-surge.json", checkStoredSurgesAndDeadlines, "0.9.0"},
+	{"spec-conditional.yaml", checkStoredConditionalSettings, "0.8.0"},
+	{"two-seeds", checkStoredSweepOverSeeds, ""},
+	{"both-logics", checkStoredSweepOfChangedSettings, "0.4.0"},
+	{"peaks", checkStoredPeaks, "0.6.0"},
+	{"link.txt", checkStoredLink, "0.2.0 0.11.0"},
+	{"results-phases.json", checkStoredPhases, "0.11.0"},
+	{"automatic-seeds", checkStoredAutomaticSeeds, ""},
+	{"spec-designs.yaml", checkComparisonWithItsRelease, "0.4.0"},
+	{"tune.json", checkStoredTuning, "0.3.0"},
+	{"*/*-request.json", checkStoredSearchIsVerified, "0.11.0"},
+	{"tune", checkRepeatedSearch, "0.3.0"},
+	{"sensitivity", checkRepeatedSearch, ""},
+	{"limits", checkRepeatedSearch, "0.6.0"},
+	{"calibration", checkRepeatedSearch, ""},
+	{"tune.link", checkStoredExperimentLink, "0.11.0"},
+	{"sensitivity.link", checkStoredExperimentLink, ""},
+}
+
+func TestSampleOfReleases(t *testing.T) {
+	for _, f := range storedFormats {
+		if f.sample != "" {
+			t.Run(f.pattern, func(t *testing.T) { inReleases(t, strings.Fields(f.sample), f.pattern, f.check) })
+		}
 	}
 }
 
@@ -109,37 +152,35 @@ func jsonValues(t *testing.T, text string) map[string][]any {
 }
 
 // Stored results give the CSV that their release gave, and new runs have its columns and metrics.
-func TestReleasedCSV(t *testing.T) {
-	eachRelease(t, "results.csv", func(t *testing.T, path string) {
-		release, want, format := filepath.Dir(path), splitLines(fileText(t, path)), "csv"
-		if release == "0.1.0" {
-			format = "csv-wide"
+func checkReleasedCSV(t *testing.T, path string) {
+	release, want, format := filepath.Dir(path), splitLines(fileText(t, path)), "csv"
+	if release == "0.1.0" {
+		format = "csv-wide"
+	}
+	stored := splitLines(stdoutOf(t, "report", release+"/results.json", "--format", format))
+	fresh := stdoutOf(t, "run", "--spec", release+"/spec.yaml", "--jobs", "1", "--format", format)
+	withoutOutcome := func(row string) string { return row[:strings.LastIndex(row, ",")] }
+	if strings.HasSuffix(want[0], ",outcome") {
+		if !slices.Equal(stored, want) {
+			t.Errorf("the report differs from %s", path)
 		}
-		stored := splitLines(stdoutOf(t, "report", release+"/results.json", "--format", format))
-		fresh := stdoutOf(t, "run", "--spec", release+"/spec.yaml", "--jobs", "1", "--format", format)
-		withoutOutcome := func(row string) string { return row[:strings.LastIndex(row, ",")] }
-		if strings.HasSuffix(want[0], ",outcome") {
-			if !slices.Equal(stored, want) {
-				t.Errorf("the report differs from %s", path)
-			}
-			for i, row := range want {
-				want[i] = withoutOutcome(row)
-			}
+		for i, row := range want {
+			want[i] = withoutOutcome(row)
 		}
-		if head := splitLines(fresh)[0]; head != want[0]+",outcome" {
-			t.Errorf("columns: %s, want %s", head, want[0])
+	}
+	if head := splitLines(fresh)[0]; head != want[0]+",outcome" {
+		t.Errorf("columns: %s, want %s", head, want[0])
+	}
+	for i, row := range stored {
+		stored[i] = withoutOutcome(row)
+	}
+	for _, row := range want {
+		if !slices.Contains(stored, row) {
+			t.Errorf("report lacks the row %s", row)
 		}
-		for i, row := range stored {
-			stored[i] = withoutOutcome(row)
+		cells := strings.Split(row, ",")
+		if metric := strings.Join(cells[:len(cells)-2], ","); format == "csv" && !strings.Contains(fresh, metric+",") {
+			t.Errorf("metric was removed: %s", metric)
 		}
-		for _, row := range want {
-			if !slices.Contains(stored, row) {
-				t.Errorf("report lacks the row %s", row)
-			}
-			cells := strings.Split(row, ",")
-			if metric := strings.Join(cells[:len(cells)-2], ","); format == "csv" && !strings.Contains(fresh, metric+",") {
-				t.Errorf("metric was removed: %s", metric)
-			}
-		}
-	})
+	}
 }

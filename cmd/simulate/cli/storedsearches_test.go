@@ -11,29 +11,15 @@ import (
 
 	"interleave/internal/base/semver"
 	"interleave/internal/base/units"
-	"interleave/internal/testutil/released"
 	"interleave/reports/result"
 	"interleave/sim/pool/store"
 )
 
-// Every search of every release shows the answer that it stored, and nothing is simulated.
-func TestStoredSearchesShowTheirAnswers(t *testing.T) {
-	for _, version := range released.Versions(t) {
-		t.Run(version, func(t *testing.T) {
-			enterReleases(t, version)
-			found := checkSearchesBelow(t, version)
-			if store.Exists(version, "manual.commands") {
-				dir := t.TempDir()
-				if err := os.CopyFS(dir, released.Manual(t, version)); err != nil {
-					t.Fatal(err)
-				}
-				checkSearchesBelow(t, dir)
-			}
-			// Since 0.6.0, an archive has the directories of all four searches, and the JSON of three both there and alone.
-			if want := 4 + 2*3; semver.Compare(version, "0.6.0") >= 0 && found < want {
-				t.Errorf("found %d searches, want %d", found, want)
-			}
-		})
+// Every search of a release shows the answer that it stored, and nothing is simulated.
+func checkStoredSearches(t *testing.T, release string) {
+	// Since 0.6.0, an archive has the directories of all four searches, and the JSON of three both there and alone.
+	if found, want := checkSearchesBelow(t, release), 4+2*3; semver.Compare(release, "0.6.0") >= 0 && found < want {
+		t.Errorf("found %d searches, want %d", found, want)
 	}
 }
 
@@ -108,39 +94,32 @@ func checkAnswer(t *testing.T, path string, kind store.Kind, file string) {
 }
 
 // verify repeats the runs of another release's search, but not their choice.
-func TestStoredSearchesAreVerified(t *testing.T) {
-	eachRelease(t, "*/*-request.json", func(t *testing.T, path string) {
-		dir := filepath.Dir(path)
-		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "runs reproduced", "only Interleave "+filepath.Dir(dir)+" can derive it again")
-	})
+func checkStoredSearchIsVerified(t *testing.T, path string) {
+	dir := filepath.Dir(path)
+	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "runs reproduced", "only Interleave "+filepath.Dir(dir)+" can derive it again")
 }
 
 // A search in the directory of another release's keeps all of its files.
-func TestRepeatedSearchKeepsTheStoredOne(t *testing.T) {
-	for name, line := range map[string]string{ // order: each has its own directory
+func checkRepeatedSearch(t *testing.T, path string) {
+	line := map[string]string{
 		"tune":        "tune --spec inputs/tune.yaml --vary victim=youngest,oldest --budget 40",
 		"sensitivity": "sensitivity --spec inputs/tune.yaml --vary fsync=2ms",
 		"limits":      "run --spec inputs/server.yaml --clients 2 --until 'p99 > 10ms'",
 		"calibration": "calibrate inputs/measured.csv --spec inputs/server.yaml --fit cpu --on clients=1",
-	} {
-		t.Run(name, func(t *testing.T) {
-			eachRelease(t, name, func(t *testing.T, path string) {
-				dir := t.TempDir()
-				if err := os.CopyFS(dir, os.DirFS(path)); err != nil {
-					t.Fatal(err)
-				}
-				wantOutput(t, line+" --jobs 1 --out "+dir, exitOK, "of another build to")
-				kept := map[string]bool{}
-				for file, text := range contents(t, dir) { // order: into a map
-					kept[filepath.Base(file)+text] = true
-				}
-				for file, text := range contents(t, path) { // order: each is checked alone
-					if !kept[filepath.Base(file)+text] {
-						t.Errorf("%s was not kept", file)
-					}
-				}
-			})
-		})
+	}[filepath.Base(path)]
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(path)); err != nil {
+		t.Fatal(err)
+	}
+	wantOutput(t, line+" --jobs 1 --out "+dir, exitOK, "of another build to")
+	kept := map[string]bool{}
+	for file, text := range contents(t, dir) { // order: into a map
+		kept[filepath.Base(file)+text] = true
+	}
+	for file, text := range contents(t, path) { // order: each is checked alone
+		if !kept[filepath.Base(file)+text] {
+			t.Errorf("%s was not kept", file)
+		}
 	}
 }
 
@@ -148,21 +127,19 @@ func TestRepeatedSearchKeepsTheStoredOne(t *testing.T) {
 const rulesSince = "0.11.0"
 
 // A link to a search has the settings and options of the stored search of that name.
-func TestStoredExperimentLinks(t *testing.T) {
+func checkStoredExperimentLink(t *testing.T, path string) {
 	asked := map[string][]string{"tune": {".budget", ".best[].varied"}, "sensitivity": {".metric", ".questions[].first"}}
 	conclusions := map[string][]string{"tune": {".best[].tuned.metrics", ".best[].runs"}, "sensitivity": {".questions[].ranking", ".run_count"}}
-	eachRelease(t, "*.link", func(t *testing.T, path string) {
-		search := strings.TrimSuffix(path, ".link")
-		name := filepath.Base(search)
-		fields := asked[name]
-		if semver.Compare(filepath.Dir(path), rulesSince) >= 0 {
-			fields = slices.Concat(fields, conclusions[name])
-		}
-		again := stdoutOf(t, name, "--link", oneLine(fileText(t, path)), "--format", "json")
-		for _, field := range fields {
-			wantValues(t, fileText(t, search+".json"), again, field)
-		}
-	})
+	search := strings.TrimSuffix(path, ".link")
+	name := filepath.Base(search)
+	fields := asked[name]
+	if semver.Compare(filepath.Dir(path), rulesSince) >= 0 {
+		fields = slices.Concat(fields, conclusions[name])
+	}
+	again := stdoutOf(t, name, "--link", oneLine(fileText(t, path)), "--format", "json")
+	for _, field := range fields {
+		wantValues(t, fileText(t, search+".json"), again, field)
+	}
 }
 
 func TestUntilFindsTheStoredLimitAgain(t *testing.T) {

@@ -6,28 +6,24 @@ import (
 	"testing"
 )
 
-func TestStoredPhases(t *testing.T) {
-	eachRelease(t, "results-phases.json", func(t *testing.T, path string) {
-		release, stored := filepath.Dir(path), fileText(t, path)
-		wantValues(t, stored, stdoutOf(t, "report", release+"/phases", "--format", "json"), ".runs[].phases[]")
-		again := stdoutOf(t, "run", "--link", oneLine(fileText(t, release+"/link-phases.txt")), "--format", "json")
-		wantValues(t, stored, again, ".runs[].phases[]")
-	})
+func checkStoredPhases(t *testing.T, path string) {
+	release, stored := filepath.Dir(path), fileText(t, path)
+	wantValues(t, stored, stdoutOf(t, "report", release+"/phases", "--format", "json"), ".runs[].phases[]")
+	again := stdoutOf(t, "run", "--link", oneLine(fileText(t, release+"/link-phases.txt")), "--format", "json")
+	wantValues(t, stored, again, ".runs[].phases[]")
 }
 
 // The report must apply the sequential test, as the run did, and so name no winner for the higher skew.
-func TestStoredAutomaticSeeds(t *testing.T) {
-	eachRelease(t, "automatic-seeds", func(t *testing.T, dir string) {
-		var rows []string
-		for _, line := range splitLines(fileText(t, dir+".txt")) {
-			if strings.Contains(line, "/s ") {
-				rows = append(rows, line)
-			}
+func checkStoredAutomaticSeeds(t *testing.T, dir string) {
+	var rows []string
+	for _, line := range splitLines(fileText(t, dir+".txt")) {
+		if strings.Contains(line, "/s ") {
+			rows = append(rows, line)
 		}
-		if len(rows) != 4 {
-			t.Fatalf("the stored table has the rows %q, want four", rows)
-		}
-		wantOutput(t, "report "+dir, exitOK, rows...)
-		wantOutput(t, "verify --parallel 1 "+dir, exitOK, "24 runs reproduced")
-	})
+	}
+	if len(rows) != 4 {
+		t.Fatalf("the stored table has the rows %q, want four", rows)
+	}
+	wantOutput(t, "report "+dir, exitOK, rows...)
+	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "24 runs reproduced")
 }

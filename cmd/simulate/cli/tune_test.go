@@ -99,27 +99,25 @@ func TestTuneReportsAnImpossibleConstraint(t *testing.T) {
 	}
 }
 
-func TestStoredTuning(t *testing.T) {
-	eachRelease(t, "tune.json", func(t *testing.T, path string) {
-		stored := fileText(t, path)
-		dir := t.TempDir()
-		wantOutput(t, "report "+path+" --html "+dir+"/tune.html --figures "+dir, exitOK, "Maximize throughput", "fresh seeds")
-		if !strings.Contains(fileText(t, dir+"/tune.html"), "Pareto") || !strings.HasPrefix(fileText(t, dir+"/pareto.pdf"), "%PDF") {
-			t.Error("no charts")
+func checkStoredTuning(t *testing.T, path string) {
+	stored := fileText(t, path)
+	dir := t.TempDir()
+	wantOutput(t, "report "+path+" --html "+dir+"/tune.html --figures "+dir, exitOK, "Maximize throughput", "fresh seeds")
+	if !strings.Contains(fileText(t, dir+"/tune.html"), "Pareto") || !strings.HasPrefix(fileText(t, dir+"/pareto.pdf"), "%PDF") {
+		t.Error("no charts")
+	}
+	wantOutput(t, "report "+path+" --format csv", exitBadInput, "want answer or json")
+	wantOutput(t, "report "+path+" --require p99<1s", exitBadInput, "require: does not apply")
+	wantOutput(t, "report "+path+" "+path, exitBadInput, "cannot be merged")
+	for text, want := range map[string]string{ // order: each is checked alone
+		`{"format_version": 2, "objective": {}}`:          "unsupported format_version 2",
+		`{"objective": "throughput"}`:                     "want at least 2 and 1",
+		`{"objective": 1}`:                                "objective: unexpected number",
+		strings.Replace(stored, `"mean"`, `"average"`, 1): "mean: the field is missing",
+		stored[:len(stored)/2]:                            "invalid JSON",
+	} {
+		if _, errs, code := command(nil, text, "report", "-"); code != exitBadInput || !strings.Contains(errs, want) {
+			t.Errorf("%.40s: exit %d, %q; want %q", text, code, errs, want)
 		}
-		wantOutput(t, "report "+path+" --format csv", exitBadInput, "want answer or json")
-		wantOutput(t, "report "+path+" --require p99<1s", exitBadInput, "require: does not apply")
-		wantOutput(t, "report "+path+" "+path, exitBadInput, "cannot be merged")
-		for text, want := range map[string]string{ // order: each is checked alone
-			`{"format_version": 2, "objective": {}}`:          "unsupported format_version 2",
-			`{"objective": "throughput"}`:                     "want at least 2 and 1",
-			`{"objective": 1}`:                                "objective: unexpected number",
-			strings.Replace(stored, `"mean"`, `"average"`, 1): "mean: the field is missing",
-			stored[:len(stored)/2]:                            "invalid JSON",
-		} {
-			if _, errs, code := command(nil, text, "report", "-"); code != exitBadInput || !strings.Contains(errs, want) {
-				t.Errorf("%.40s: exit %d, %q; want %q", text, code, errs, want)
-			}
-		}
-	})
+	}
 }
