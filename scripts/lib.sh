@@ -91,6 +91,15 @@ need() {
 	fi
 }
 
+# require_node fails unless the Node.js on the PATH is one that the project supports.
+require_node() {
+	local version
+	version=$(node --version 2>/dev/null) || version=missing
+	if [[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 26)); then return 0; fi
+	printf '%s: Node.js is %s: want version 26 or later\n' "$0" "$version" >&2
+	return 2
+}
+
 need_wine() { need wine wine64 binutils-mingw-w64-x86-64; }
 
 # need_pythons puts the oldest and the newest supported Python on the PATH, as python3.9 and python3.14. Debian has only one

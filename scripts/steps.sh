@@ -3,15 +3,11 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # runner.sh reads the lists, and sets out.
 
 lint_steps='format vet staticcheck lint tidy generated'
-ci_steps="$lint_steps shellcheck javascript libraries servers tests databases slow wine race readme"
-evidence_steps='cross-arch long'
-all_steps="$ci_steps $evidence_steps"
-
-# These steps mostly wait or use one CPU, so each runs beside the steps after it.
-background_steps='servers databases cross-arch'
+ci_steps="$lint_steps shellcheck javascript libraries tests slow race readme"
+all_steps="$ci_steps servers databases wine cross-arch long-commands long-web long-protocols long-model"
 
 # Less garbage collection makes the compiler, the linters and most simulations faster.
-collect_less() { export GOGC=400; }
+export GOGC=400
 
 # tests_need PACKAGE... is need for tests that skip themselves. The test cache would keep a skip after an installation.
 tests_need() {
@@ -39,20 +35,17 @@ step_format() {
 }
 
 step_vet() {
-	collect_less
 	go vet -tags slow,long ./...
 	go -C tools vet ./...
 }
 
 step_staticcheck() {
-	collect_less
 	GOMEMLIMIT=3GiB tool staticcheck -tags slow,long ./...
 	go -C tools tool staticcheck ./...
 }
 
 # The project's own rules, and the tests of the tools. They read files outside their module, which the test cache ignores.
 step_lint() {
-	collect_less
 	GOMEMLIMIT=3GiB go -C tools test -json -count=1 ./... | count
 }
 
@@ -66,7 +59,6 @@ step_tidy() {
 # Files are compared with what they were before, not with the last commit, so that the step can run before a commit.
 step_generated() {
 	local before after
-	collect_less
 	before=$(source_files | xargs -0 cksum)
 	go generate ./...
 	after=$(source_files | xargs -0 cksum)
@@ -93,43 +85,69 @@ step_javascript() {
 step_libraries() { scripts/check-libraries; }
 
 # The README's test command.
-step_tests() { go test ./... -json | count; }
+step_tests() { env -u GOGC go test ./... -json | count; }
 
-suite() {
-	collect_less
-	go run ./scripts/testsuite "$1" | count -skips
+# files_with REGEXP PATHSPEC... prints the files of the main module that have a matching line.
+files_with() { git grep --untracked -lE "$1" -- "${@:2}" ':!tools' ':!examples' ':!*/testdata/*'; }
+
+# packages_of prints the packages of the files that it reads, if they have tests under the build tag of its argument.
+packages_of() {
+	sed 's|^|./|; s|/[^/]*$||' | sort -u |
+		xargs go list -e -find -tags "${1-}" -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
 }
 
-# tagged_suite NAME also installs the browsers, compilers and interpreters that the slow and the long tests use.
-tagged_suite() {
-	tests_need chromium chromium-driver firefox-esr iproute2 python3 default-jdk-headless g++
-	if installed npm; then scripts/check-js --install || true; fi # for the accessibility audits
+# tests_with REGEXP PATHSPEC... prints a pattern for go test -run, of the tests that have a matching line.
+tests_with() {
+	printf '^(%s)$' "$(git grep --untracked --show-function -hE "$1" -- "${@:2}" |
+		sed -nE 's/^func ((Test|Fuzz|Example)[[:alnum:]_]*)\(.*/\1/p' | sort -u | paste -sd'|' -)"
+}
+
+# test_packages FLAGS... tests the packages that it reads. It runs one more of them than there are CPUs, because many
+# tests wait for browsers, servers or timers.
+test_packages() { xargs go test -json -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -timeout 40m "$@" | count; }
+
+# need_interpreters installs the browser, compilers and interpreters that the slow and the long tests use.
+need_interpreters() {
+	tests_need chromium chromium-driver iproute2 python3 default-jdk-headless g++
+	if installed npm; then scripts/check-js --install; fi # for the accessibility audits
 	need_pythons
-	suite "$1"
 }
 
-step_slow() { tagged_suite slow; }
-
-# The experiments behind the manual's figures, and the largest samples.
-step_long() {
-	unset INTERLEAVE_TEST_SAMPLE
-	tagged_suite long
+step_slow() {
+	local files
+	need_interpreters
+	files=$(files_with '^//go:build .*slow' '*_test.go')
+	# shellcheck disable=SC2086
+	packages_of slow <<<"$files" | test_packages -tags slow -run "$(tests_with '^func ' $files)"
 }
 
-# The race detector needs cgo. By default, it makes every process sleep for a second before it exits.
+# long PATHSPEC... tests the packages that have long tests, or default tests of which package suite takes a sample.
+long() {
+	need_interpreters
+	files_with '^//go:build .*long|"interleave/internal/testutil/suite"' "$@" | packages_of long | test_packages -tags long
+}
+
+step_long-commands() { long cmd/simulate; }
+step_long-web() { tests_need firefox-esr && long cmd ':!cmd/simulate'; }
+step_long-protocols() { long txnproto experiments/prototest; }
+step_long-model() { long '*.go' ':!cmd' ':!txnproto' ':!experiments/prototest'; }
+
+# The default tests of the packages that start a goroutine or synchronize with one. A lazy value, as of sync.OnceValue, is
+# no sign of that. The race detector makes a simulation ten times slower, so in the packages that mostly simulate, it gets
+# only the tests that are concurrent themselves, or that start processes or parallel jobs.
 step_race() {
-	if need gcc libc6-dev; then
-		GORACE=atexit_sleep_ms=0 CGO_ENABLED=1 suite race
-	else
-		skip 'the race detector needs a C compiler'
-	fi
+	local concurrent='(^|[{;])[[:space:]]*go [[:alnum:]_.]*[([]|\.AfterFunc\(|sync\.(Cond|Map|Mutex|RWMutex|WaitGroup)|"(sync/atomic|testing/synctest)"$'
+	local parallel='atomic\.[A-Z]|start\(t,|--jobs(", "| )[2-9]|NewWorker|searchWith\(' large=(':(glob)'{sim,sim/fuzz/fuzzer,cmd/simulate/cli}'/*.go')
+	if ! need gcc libc6-dev; then skip 'the race detector needs a C compiler' && return; fi
+	export CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 # By default, every process sleeps for a second before it exits.
+	files_with "$concurrent" '*.go' ':!*_test.go' "${large[@]/glob/glob,exclude}" | packages_of | test_packages -race
+	files_with . "${large[@]}" | packages_of | test_packages -race -run "$(tests_with "$concurrent|$parallel" "${large[@]}")"
 }
 
 # Fixed-seed random scripts and the labs give the same results on real databases, or differ for a named reason.
 step_databases() {
 	local files labs system job jobs=() status=0
 	need postgresql mariadb-server || true
-	collect_less
 	go -C tools/against vet ./...
 	go -C tools/against test -json ./... | count
 	files=$(grep -lE '^[A-Z][a-z]*: ' course/labs/*/*.sql)
@@ -149,7 +167,6 @@ step_databases() {
 }
 
 step_wine() {
-	collect_less
 	if [[ $(uname -sm) == 'Linux x86_64' ]] && need_wine; then scripts/wine smoke; else skip 'Wine is not installed'; fi
 }
 
@@ -158,7 +175,6 @@ step_wine() {
 step_servers() {
 	local staticcheck
 	tests_need etcd-server postgresql
-	collect_less
 	staticcheck=$(tool -n staticcheck)
 	go -C tools/measure test -json -vet=all ./... | count
 	scripts/measure --help >/dev/null
@@ -180,7 +196,4 @@ step_readme() {
 	printf 'identical output, %s runs\n' "$rows"
 }
 
-step_cross-arch() {
-	collect_less
-	CROSS_ARCH_TIMEOUT=${CROSS_ARCH_TIMEOUT:-2400} scripts/cross-arch # It shares the CPUs with the long tests.
-}
+step_cross-arch() { scripts/cross-arch; }

@@ -1,6 +1,7 @@
 // Has the static site's module answer one request, as a worker of simulate serve would:
 //
 //	node site.cjs WASM_EXEC.JS SIMULATOR.WASM REQUEST
+if (Number.parseInt(process.versions.node, 10) < 26) throw new Error(`Node.js is ${process.version}: want version 26 or later`)
 const [connector, program, request] = process.argv.slice(2)
 require(connector)
 

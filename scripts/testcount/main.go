@@ -2,13 +2,13 @@
 // person wants of it: one line a package, the full output of what failed, and
 // at the end which tests failed, and how many passed, failed and were skipped.
 //
-//	go test -json ./... | go run ./scripts/testcount [-totals FILE] [-skips]
+//	go test -json ./... | go run ./scripts/testcount [-totals FILE]
 //
 // A test with subtests is not counted itself, they are; it counts when it fails
 // although none of them did. A package that fails without a failed test (it
 // does not build, or its process died) counts as one failure. With -totals,
 // `passed failed skipped` is appended to FILE, for a caller that adds up several
-// runs. With -skips, each skipped test is listed with its reason.
+// runs. Each skipped test is listed with its reason.
 // Exit status: 0 all passed, 1 something failed, 2 no test ran or the
 // input cannot be read.
 package main
@@ -21,7 +21,6 @@ import (
 
 func main() {
 	totals := flag.String("totals", "", "append the three counts to this `file`")
-	skips := flag.Bool("skips", false, "list each skipped test with its reason")
 	flag.Parse()
 	c, err := count(os.Stdin, os.Stdout)
 	if err == nil && *totals != "" {
@@ -31,10 +30,8 @@ func main() {
 		fmt.Fprintln(os.Stderr, "testcount:", err)
 		os.Exit(2)
 	}
-	if *skips {
-		for _, skip := range c.skips {
-			fmt.Println("skip", skip)
-		}
+	for _, skip := range c.skips {
+		fmt.Println("skip", skip)
 	}
 	for _, failure := range c.failures {
 		fmt.Println("failed:", failure)
