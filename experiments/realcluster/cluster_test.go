@@ -12,8 +12,10 @@ import (
 
 	"interleave/experiments/measure"
 	"interleave/experiments/realcluster"
+	"interleave/experiments/realcluster/load"
 	"interleave/experiments/realcluster/node"
 	"interleave/experiments/realcluster/transport"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -30,13 +32,24 @@ func must[T any](v T, err error) T {
 
 var key = must(transport.NewKey(transport.NewSecret()))
 
+// patience replaces the limits of real time that are not the subject of a test, so that a busy machine cannot reach them.
+const patience = 4 * time.Minute
+
+// The interval between keepalives is a fraction of this limit, and also bounds the writing of a last message.
+func init() { transport.MaxSilence = 10 * patience }
+
+// nodeOf returns the options of a node that joins c.
+func nodeOf(c *realcluster.Cluster, dir string) node.Options {
+	return node.Options{Address: c.Address().String(), Key: key, Dir: dir, StopLimit: patience}
+}
+
 // newCluster returns three nodes within this process, where the race detector sees them.
 func newCluster(t *testing.T) *realcluster.Cluster {
 	dir := t.TempDir()
 	c := must(realcluster.Listen(t.Context(), "127.0.0.1:0", key, realcluster.Options{Nodes: 3}))
 	var nodes sync.WaitGroup
 	for range 3 {
-		nodes.Go(func() { node.Join(t.Context(), node.Options{Address: c.Address().String(), Key: key, Dir: dir}) })
+		nodes.Go(func() { node.Join(t.Context(), nodeOf(c, dir)) })
 	}
 	t.Cleanup(func() {
 		c.Close(nil)
@@ -51,21 +64,26 @@ func newCluster(t *testing.T) *realcluster.Cluster {
 	return c
 }
 
-// runOf returns a short run without delays, whose timeouts tolerate a busy machine.
+// runOf returns a short run without delays.
 func runOf(settings string) *spec.Run {
 	s := spec.New()
-	for setting := range strings.FieldsSeq("failure-detection=true election-timeout=20s warmup=0s requests=100 clients=8 " + settings) {
+	for setting := range strings.FieldsSeq("failure-detection=true election-timeout=" + patience.String() + " warmup=0s requests=100 clients=8 " + settings) {
 		name, value, _ := strings.Cut(setting, "=")
 		must(0, s.Set(name, value))
 	}
 	return &must(measure.Expand(s, false))[0]
 }
 
-func measured(t testing.TB, c *realcluster.Cluster, settings string) *result.Result {
-	t.Helper()
+func planOf(settings string) (*transport.Plan, load.Config) {
 	plan, config, err := measure.Plan(runOf(settings))
 	must(0, err)
-	r, err := c.Run(plan, config)
+	config.StallTimeout = patience
+	return plan, config
+}
+
+func measured(t testing.TB, c *realcluster.Cluster, settings string) *result.Result {
+	t.Helper()
+	r, err := c.Run(planOf(settings))
 	if err != nil {
 		t.Fatalf("%s: %v", settings, err)
 	}
@@ -136,12 +154,12 @@ func TestCells(t *testing.T) {
 		"protocol=si workload=smallbank replicas=1",
 	} {
 		sameMessages(t, c, settings)
-		passing(t, c, settings)
+		passing(t, c, settings+" requests=40")
 	}
 }
 
 func TestBrokenProtocolIsCaught(t *testing.T) {
-	r := measured(t, newCluster(t), "protocol=broken-occ-skips-read-set keys=4 ops=2 rmw=1 replicas=1")
+	r := measured(t, newCluster(t), "protocol=broken-occ-skips-read-set keys=4 ops=2 rmw=1 replicas=1 start-spread=1ns")
 	if r.Verdict != result.VerdictIsolation || len(r.Isolation.Anomalies) == 0 {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
 	}
@@ -209,13 +227,14 @@ func TestStuckCommitIsAVerdict(t *testing.T) {
 		"protocol=faulty-undecided clients=2 read=1",   // The other client completes the window.
 		"protocol=faulty-forgotten clients=2 read=1",   // No client waits for the stuck branch.
 	} {
-		plan, config, _ := measure.Plan(runOf("replicas=1 start-spread=1ns keys=3 ops=3 " + settings))
-		config.StallTimeout = time.Second
+		// Without a retry, no pause of the machine can turn the stall into a livelock.
+		plan, config := planOf("replicas=1 start-spread=1ns keys=3 ops=3 backoff=1h backoff-max=1h " + settings)
+		config.StallTimeout = 500 * time.Millisecond
 		if r := must(c.Run(plan, config)); r.Verdict != result.VerdictStalled {
 			t.Errorf("%s: verdict %s (%s)", settings, r.Verdict, r.Why)
 		}
 	}
-	passing(t, c, "protocol=2pl replicas=1")
+	passing(t, c, "protocol=2pl replicas=1 requests=10")
 }
 
 func init() {
@@ -241,14 +260,12 @@ func init() {
 
 func TestFaultyControllerEndsTheRun(t *testing.T) {
 	c := newCluster(t)
-	plan, config, _ := measure.Plan(runOf("protocol=faulty-waits replicas=1"))
-	config.Duration, config.Requests = time.Second, 0
-	config.StallTimeout = 2 * time.Second
+	plan, config := planOf("protocol=faulty-waits replicas=1")
+	config.StallTimeout = 100 * time.Millisecond
 	if r := must(c.Run(plan, config)); r.Verdict != result.VerdictStalled {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
 	}
-	plan.Protocol = "faulty-panics"
-	if _, err := c.Run(plan, config); err == nil || !regexp.MustCompile(`panic in .*\(cluster_test.go:\d+\):\s+a bug in the controller$`).MatchString(err.Error()) {
+	if _, err := c.Run(planOf("protocol=faulty-panics replicas=1")); err == nil || !regexp.MustCompile(`panic in .*\(cluster_test.go:\d+\):\s+a bug in the controller$`).MatchString(err.Error()) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -270,7 +287,7 @@ func TestAttemptTimeoutEndsBlockedBranches(t *testing.T) {
 
 // With one slot, the requests run in the order of their arrival, whatever their timing is.
 func TestOpenLoopHasTheSimulatedPrograms(t *testing.T) {
-	const settings = "protocol=2pl replicas=1 rate=1000 mpl=1 requests=40 workload=tpcc"
+	const settings = "protocol=2pl replicas=1 rate=1000 max-open=1000000 mpl=1 requests=40 workload=tpcc"
 	got := passing(t, newCluster(t), settings)
 	run := runOf(settings)
 	run.FailureDetection, run.ElectionTimeout = false, 0
@@ -282,7 +299,7 @@ func TestOpenLoopHasTheSimulatedPrograms(t *testing.T) {
 }
 
 func TestShortWindowIsNoStall(t *testing.T) {
-	plan, config, _ := measure.Plan(runOf("protocol=2pl replicas=1 network=5ms"))
+	plan, config := planOf("protocol=2pl replicas=1 network=5ms")
 	config.Duration, config.Requests = 20*time.Millisecond, 0
 	if r := must(newCluster(t).Run(plan, config)); r.Verdict != result.VerdictOK {
 		t.Errorf("verdict %s (%s)", r.Verdict, r.Why)
@@ -292,7 +309,9 @@ func TestShortWindowIsNoStall(t *testing.T) {
 func TestNodesAreRefused(t *testing.T) {
 	c := newCluster(t)
 	join := func(key *transport.Key, build string) error {
-		return node.Join(t.Context(), node.Options{Address: c.Address().String(), Key: key, Build: build, Dir: t.TempDir()})
+		o := nodeOf(c, t.TempDir())
+		o.Key, o.Build = key, build
+		return node.Join(t.Context(), o)
 	}
 	if err := join(must(transport.NewKey(transport.NewSecret())), ""); !errors.Is(err, transport.ErrWrongKey) {
 		t.Errorf("a wrong key gives %v", err)

@@ -23,13 +23,14 @@ func TestNodeMayJoinAgainUntilAllHaveJoined(t *testing.T) {
 	defer c.Close(nil)
 	join := func(advertise string) (leave func()) {
 		ctx, leave := context.WithCancel(t.Context())
-		o := node.Options{Address: c.Address().String(), Key: key, Dir: t.TempDir(), Advertise: advertise}
+		o := nodeOf(c, t.TempDir())
+		o.Advertise = advertise
 		running.Go(func() { node.Join(ctx, o) })
 		return leave
 	}
 	wantNote := func(want string) {
 		t.Helper()
-		for text, limit := "", time.After(time.Minute); !strings.Contains(text, want); {
+		for text, limit := "", time.After(patience); !strings.Contains(text, want); {
 			select {
 			case text = <-notes:
 			case <-limit:

@@ -51,10 +51,14 @@ func fakeRun(settings string) *spec.Run {
 	return &must(measure.Expand(s, false))[0]
 }
 
-func served(t *testing.T, settings string, late time.Duration, attempt server) (r *result.Result) {
+func served(t *testing.T, settings string, late time.Duration, attempt server) *result.Result {
+	return servedUnlessStalled(t, settings, late, 0, attempt)
+}
+
+func servedUnlessStalled(t *testing.T, settings string, late, stallTimeout time.Duration, attempt server) (r *result.Result) {
 	plan, config, err := measure.Plan(fakeRun(settings))
 	must(0, err)
-	config.StallTimeout = 0
+	config.StallTimeout = stallTimeout
 	synctest.Test(t, func(t *testing.T) {
 		l := load.NewLoop(t.Context(), config, must(plan.NewDatabase()).Workload, plan.Seed, plan.Clients, lateTimers(late))
 		running := 0
@@ -77,6 +81,15 @@ func near(t *testing.T, what string, got, want, tolerance float64) {
 	t.Helper()
 	if math.Abs(got-want) > tolerance*want {
 		t.Errorf("%s is %v, want %v", what, got, want)
+	}
+}
+
+// The only request outlasts the window, and the run waits to see whether it completes.
+func TestStallAfterTheWindow(t *testing.T) {
+	for length, want := range map[time.Duration]result.Verdict{1900 * ms: result.VerdictOK, 2300 * ms: result.VerdictStalled} {
+		if r := servedUnlessStalled(t, "clients=1 duration=1s", 0, 2*time.Second, commitsAfter(length)); r.Verdict != want {
+			t.Errorf("a request of %v: verdict %s (%s), want %s", length, r.Verdict, r.Why, want)
+		}
 	}
 }
 

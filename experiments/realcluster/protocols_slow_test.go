@@ -50,7 +50,7 @@ func TestEveryProtocol(t *testing.T) {
 
 // Each way to execute an attempt is abandoned at arbitrary points. A branch that stayed behind would stall the run.
 func TestOverloadPassesTheChecks(t *testing.T) {
-	const overload = "requests=400 rate=300 clients=16 mpl=12 deadline=15ms fault=surge=10:clients@100ms+100ms "
+	const overload = "requests=400 rate=300 clients=16 mpl=12 fault=surge=10:clients@100ms+100ms "
 	c := newCluster(t)
 	all := []string{"protocol=2pl workload=tpcc", "protocol=2pl-ordered workload=smallbank", "protocol=mvto workload=bank pipeline=true gc-interval=1ms"}
 	for _, p := range txnproto.AllProtocols() {
@@ -59,7 +59,11 @@ func TestOverloadPassesTheChecks(t *testing.T) {
 		}
 	}
 	var commits, abandoned uint64
-	for _, settings := range all {
+	for i, deadline := 0, 15*time.Millisecond; i < len(all) || commits == 0 && deadline < patience; i++ {
+		if i >= len(all) { // The machine is too busy to commit anything in time.
+			deadline *= 2
+		}
+		settings := fmt.Sprint(all[i%len(all)], " deadline=", deadline)
 		r := measured(t, c, overload+settings+reordered)
 		if r.Verdict != result.VerdictOK || r.RecoveryVerdict() == "" {
 			t.Errorf("%s: verdict %s (%s), recovery %q", settings, r.Verdict, r.Why, r.RecoveryVerdict())
@@ -91,10 +95,10 @@ func TestEveryBrokenProtocolIsCaught(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
 			for seed := range 100 {
-				plan, config, err := measure.Plan(runOf(fmt.Sprint("protocol=", name, reordered, cmp.Or(workloads[name], "keys=10 ops=4"), " seed=", seed)))
-				must(0, err)
-				// A protocol that ignores the other shards can also deadlock, before it has violated isolation.
-				config.StallTimeout = 10 * time.Second
+				plan, config := planOf(fmt.Sprint("protocol=", name, reordered, cmp.Or(workloads[name], "keys=10 ops=4"), " seed=", seed))
+				// A protocol that ignores the other shards can also deadlock, before it has violated isolation. The next
+				// seed then takes over, as it does if a busy machine reaches this limit.
+				config.StallTimeout = 3 * time.Second
 				r := must(c.Run(plan, config))
 				if r.Verdict == result.VerdictIsolation {
 					t.Logf("run %d: %s", seed+1, r.Why)

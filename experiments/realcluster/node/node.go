@@ -27,6 +27,8 @@ type Options struct {
 	Wait    time.Duration // for the commanding process to listen
 	// Advertise is the host at which other nodes reach this one; "" means the address from which it reaches Address.
 	Advertise string
+	// StopLimit replaces the constant of that name, unless it is 0.
+	StopLimit time.Duration
 }
 
 const (
@@ -79,7 +81,7 @@ func Join(ctx context.Context, o Options) error {
 	select {
 	case err := <-served:
 		return err
-	case <-time.After(StopLimit):
+	case <-time.After(cmp.Or(o.StopLimit, StopLimit)):
 		return errors.New("the measurement has ended, but a replica does not stop")
 	}
 }

@@ -16,6 +16,9 @@ import (
 	_ "interleave/txnproto/protocols"
 )
 
+// A busy machine must not make a peer count as dead.
+func init() { transport.MaxSilence = time.Hour }
+
 // testServer returns a server without replicas, and the other end of its connection to the commanding process.
 func testServer(t *testing.T, fsync time.Duration) (s *server, address string, commander *transport.Conn) {
 	key, err := transport.NewKey(transport.NewSecret())
@@ -54,7 +57,7 @@ func TestFilesOfAnEarlierRunDoNoHarm(t *testing.T) {
 	idle, _, _ := testServer(t, 0)
 	plan := &transport.Plan{
 		Protocol: "2pl", Workload: "bank", Clients: 1, Nodes: 1, Replicas: [][]int{{0}}, Placement: "hash",
-		LogBatch: 1, ElectionTimeout: time.Minute, Lease: time.Minute,
+		LogBatch: 1, ElectionTimeout: time.Hour, Lease: time.Hour,
 	}
 	for range 2 {
 		s := newServer(idle.node, 0, plan)

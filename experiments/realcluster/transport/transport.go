@@ -24,10 +24,13 @@ import (
 
 const (
 	MaxMessageBytes = 64 << 20 // bytes of a message of a measured run, including a batch or a snapshot of Raft
-	// MaxSilence is how long a connection may be silent before its peer counts as dead.
-	MaxSilence        = 8 * time.Second
-	keepaliveInterval = time.Second
+	// keepalivesPerSilence is how many keepalives a connection sends during MaxSilence.
+	keepalivesPerSilence = 8
 )
+
+// MaxSilence is how long a connection may be silent before its peer counts as dead. Tests raise it before they open a
+// connection, so that a busy machine cannot fail them.
+var MaxSilence = 8 * time.Second
 
 // ErrTooLarge is the error for a message above MaxMessageBytes.
 var ErrTooLarge = fmt.Errorf("a message is larger than %d MiB", MaxMessageBytes>>20)
@@ -58,7 +61,7 @@ func NewConn(ctx context.Context, raw net.Conn) *Conn {
 	c.outbox = machine.NewQueue(c.ctx, c.write)
 	go func() {
 		defer raw.Close()
-		for ticks := time.Tick(keepaliveInterval); ; {
+		for ticks := time.Tick(MaxSilence / keepalivesPerSilence); ; {
 			select {
 			case <-ticks:
 				c.Send(&Message{Kind: Keepalive})
@@ -78,7 +81,7 @@ func (c *Conn) Send(m *Message) { c.outbox.Put(m) }
 
 // CloseWith tries to send a last message, ahead of any that are queued, and closes the connection.
 func (c *Conn) CloseWith(last *Message) {
-	_ = c.raw.SetWriteDeadline(time.Now().Add(keepaliveInterval)) // The peer may have stopped reading.
+	_ = c.raw.SetWriteDeadline(time.Now().Add(MaxSilence / keepalivesPerSilence)) // The peer may have stopped reading.
 	c.write([]*Message{last})
 	c.cancel(net.ErrClosed)
 }

@@ -5,11 +5,16 @@ import (
 	"encoding/binary"
 	"errors"
 	"net"
+	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"interleave/internal/kernel/rng"
 )
+
+// A busy machine must not make a peer count as dead.
+func init() { MaxSilence = time.Hour }
 
 func must[T any](v T, err error) T {
 	if err != nil {
@@ -62,6 +67,24 @@ func TestLargeMessageIsRefusedUnread(t *testing.T) {
 	if _, err := NewConn(t.Context(), receiver).Receive(); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("got %v", err)
 	}
+}
+
+func TestOnlyASilentPeerCountsAsDead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a, b := net.Pipe()
+		idle := NewConn(t.Context(), a)
+		time.AfterFunc(3*MaxSilence, func() { idle.Send(&Message{Kind: Open}) })
+		if _, err := NewConn(t.Context(), b).Receive(); err != nil {
+			t.Errorf("a peer that sends only keepalives gives %v", err)
+		}
+
+		_, silent := net.Pipe()
+		began := time.Now()
+		_, err := NewConn(t.Context(), silent).Receive()
+		if took := time.Since(began); took != MaxSilence || !strings.Contains(err.Error(), "silent for") {
+			t.Errorf("a silent peer gives %v after %v", err, took)
+		}
+	})
 }
 
 func TestRandomDelaysKeepTheOrderOfAClient(t *testing.T) {
