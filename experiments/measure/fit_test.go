@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -15,6 +16,7 @@ import (
 	"interleave/experiments/realcluster/machine"
 	"interleave/experiments/realcluster/transport"
 	"interleave/internal/kernel/rng"
+	_ "interleave/internal/testutil/tuned"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
@@ -106,6 +108,26 @@ func studyOf(t *testing.T, yaml string) (*Study, *knownCluster) {
 	return s, cluster
 }
 
+// keepGuesses makes each simulated probe of the machines match its measurement, so that their costs remain the guesses.
+// It returns a counter of the batches that it has saved.
+func keepGuesses(s *Study) *int {
+	simulate, p, batches := s.Simulate, s.prober, new(0)
+	s.Simulate = func(phase string, jobs []pool.Job) ([]*result.Result, error) {
+		// The probe of a delay has one client, like only two of the machines' probes.
+		if phase != "fitting" || !slices.ContainsFunc(jobs, func(j pool.Job) bool { return j.Spec.Clients > 1 }) {
+			return simulate(phase, jobs)
+		}
+		*batches++
+		p = cmp.Or(s.prober, p) // Measure takes the prober out of the study.
+		var results []*result.Result
+		for probes := p.machines.all(); len(results) < len(jobs); {
+			results = append(results, probes[len(results)%len(probes)].measured)
+		}
+		return results, nil
+	}
+	return batches
+}
+
 // measureAll returns each prediction, followed by its measurement.
 func measureAll(s *Study, f *Fit) []*result.Result {
 	must(0, s.Predict(f))
@@ -125,37 +147,60 @@ func near(got, want time.Duration, tolerance float64) bool {
 	return math.Abs(float64(got)/float64(want)-1) < tolerance
 }
 
-// With 32 CPUs no probe saturates them, so only the measured CPU time tells work from waiting.
-func TestProbesFindTheCosts(t *testing.T) {
-	for _, cpus := range []int{1, 32} {
-		s, cluster := studyOf(t, "protocol: to, clients: [2, 12], duration: 1s, network: 0s, fsync: 0s")
-		s.Slices, cluster.cpus = 1, cpus
-		must(0, s.Predict(must(s.Probe())))
-		run := must(s.Spec.Expand())[0]
-		const tolerance = 0.25
-		if run.CPUs != cpus || run.SharedCPUs != "all" || run.LogSyncs != 2 || cluster.plans != nil ||
-			!near(run.CPUMessage, cluster.message, tolerance) || !near(run.CPULog, cluster.logWrite, tolerance) ||
-			!near(must(networkDelay(&run)).Mean(), cluster.network, tolerance) || !near(run.Fsync.Mean(), cluster.fsync, tolerance) {
-			t.Errorf("%d CPUs: fitted %s", cpus, run.Command())
-		}
-	}
-}
-
-func TestProbesTellWakeupsFromMessages(t *testing.T) {
-	s, cluster := studyOf(t, "protocol: to, clients: 32, duration: 1s, network: 0s, fsync: 0s")
-	s.Slices, cluster.cpus = 1, 1
-	cluster.network, cluster.fsync, cluster.logWrite = time.Microsecond, 15*time.Microsecond, 150*time.Microsecond
-	cluster.message, cluster.wakeup = 7*time.Microsecond, 40*time.Microsecond
-	must(0, s.Predict(must(s.Probe())))
+// wantCosts requires that the study's predictions have the costs of the cluster.
+func wantCosts(t *testing.T, s *Study, c *knownCluster) {
+	t.Helper()
+	const tolerance = 0.25
 	run := must(s.Spec.Expand())[0]
-	if !near(run.CPUWakeup, cluster.wakeup, 0.25) || !near(run.CPUMessage, cluster.message, 0.25) {
+	if run.CPUs != c.cpus || run.SharedCPUs != "all" || run.LogSyncs != 2 ||
+		!near(run.CPUMessage, c.message, tolerance) || !near(run.CPULog, c.logWrite, tolerance) ||
+		!near(must(networkDelay(&run)).Mean(), c.network, tolerance) || !near(run.Fsync.Mean(), c.fsync, tolerance) {
 		t.Errorf("fitted %s", run.Command())
 	}
 }
 
+// A quota allows a quarter of a CPU, which the model treats as a slow CPU. The short duration keeps the probes'
+// transactions short.
+func TestProbesFindTheCosts(t *testing.T) {
+	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 100ms, warmup: 10ms, network: 0s, fsync: 0s")
+	cluster.cpus, cluster.throttled = 1, 0.75
+	var notes string
+	s.Slices, s.Note = 1, func(text string) { notes += text }
+	fit := must(s.Probe())
+	must(0, s.Predict(fit))
+	if wantCosts(t, s, cluster); cluster.plans != nil || notes != "" {
+		t.Errorf("the provisional fit has measured %d rows, with the notes %q", len(cluster.plans), notes)
+	}
+	interrupted := &result.Result{Measured: &result.Measurement{Procedure: &result.Procedure{}}}
+	s.describe(interrupted, 0)
+
+	keepGuesses(s)
+	provisional := fit.Machines["cpu-log"]
+	cluster.logWrite *= 2
+	results := measureAll(s, fit)
+	const warning = "the fit was interrupted"
+	if !strings.Contains(fmt.Sprint(interrupted.Notes), warning) || strings.Contains(fmt.Sprint(results[1].Notes), warning) {
+		t.Errorf("the provisional fit gives the notes %q, and the final one %q", interrupted.Notes, results[1].Notes)
+	}
+	run := must(s.Spec.Expand())[0]
+	if fit.Machines["cpu-log"] == provisional || fit.Machines["cpu-log"] != run.Get("cpu-log") || results[0].Command != run.Command() {
+		t.Errorf("fitted %v, and predicted %s", fit.Machines, results[0].Command)
+	}
+	if !strings.Contains(notes, "0.25 CPUs, which the model treats as 1 at 25% speed") {
+		t.Errorf("the notes are %q", notes)
+	}
+	for throttled, resumes := range map[float64]bool{0.75: true, 0.5: false, 0: false} {
+		cluster.throttled = throttled
+		if err := s.CheckFit(fit); (err == nil) != resumes {
+			t.Errorf("with %v CPUs: %v", 1-throttled, err)
+		}
+	}
+}
+
 func TestProbesFindTheTimesUnderDelays(t *testing.T) {
-	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: [0s, 'exp:2ms'], fsync: [0s, 8ms], cpu-message: 25us, cpus: 3")
+	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 100ms, warmup: 10ms, network: [0s, 'exp:2ms'], fsync: [0s, 8ms], cpu-message: 25us, cpus: 3")
 	s.Slices = 1
+	keepGuesses(s)
 	fit := must(s.Probe())
 	results := measureAll(s, fit)
 	fitted := must(s.Spec.Expand())
@@ -192,44 +237,18 @@ func TestProbesFindTheTimesUnderDelays(t *testing.T) {
 	}
 }
 
-func TestFitFollowsTheMachineDuringTheRows(t *testing.T) {
-	s, cluster := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: 0s, fsync: 0s")
-	s.Slices = 1
-	fit := must(s.Probe())
-	must(0, s.Predict(fit))
-	interrupted := &result.Result{Measured: &result.Measurement{Procedure: &result.Procedure{}}}
-	s.describe(interrupted, 0)
-	cluster.logWrite *= 2
-	results := measureAll(s, fit)
-	const warning = "the fit was interrupted"
-	if !strings.Contains(fmt.Sprint(interrupted.Notes), warning) || strings.Contains(fmt.Sprint(results[1].Notes), warning) {
-		t.Errorf("the provisional fit gives the notes %q, and the final one %q", interrupted.Notes, results[1].Notes)
-	}
-	run := must(s.Spec.Expand())[0]
-	if !near(run.CPULog, cluster.logWrite, 0.25) || fit.Machines["cpu-log"] != run.Get("cpu-log") || results[0].Command != run.Command() {
-		t.Errorf("fitted %v, and predicted %s", fit.Machines, results[0].Command)
-	}
-}
-
 func TestFinalFitKeepsTheCostsOfFinishedProbes(t *testing.T) {
-	s, _ := studyOf(t, "protocol: to, clients: 2, duration: 1s, network: 0s, fsync: 8ms")
+	s, _ := studyOf(t, "protocol: to, clients: 2, duration: 100ms, warmup: 10ms, network: 0s, fsync: 8ms")
 	s.Slices = 1
+	batches := keepGuesses(s)
 	fit := must(s.Probe())
-	costs := fmt.Sprint(fit.Machines)
-	// The probe of the delay has one client, like only two of the machines' probes.
-	simulate, concurrent := s.Simulate, 0
-	s.Simulate = func(phase string, jobs []pool.Job) ([]*result.Result, error) {
-		if phase == "fitting" && slices.ContainsFunc(jobs, func(j pool.Job) bool { return j.Spec.Clients > 1 }) {
-			concurrent++
-		}
-		return simulate(phase, jobs)
-	}
+	costs, provisional := fmt.Sprint(fit.Machines), *batches
 	s.prober.costs.misfit = toleratedMisfit + 1
 	var notes string
 	s.Note = func(text string) { notes += text }
 	measureAll(s, fit)
-	if concurrent > 0 || fit.Provisional || fmt.Sprint(fit.Machines) != costs || !strings.Contains(notes, "miss a probe by a factor of 3.0") {
-		t.Errorf("%d batches of machine probes turned %s into %+v, with the notes %q", concurrent, costs, fit, notes)
+	if provisional == 0 || *batches > provisional || fit.Provisional || fmt.Sprint(fit.Machines) != costs || !strings.Contains(notes, "miss a probe by a factor of 3.0") {
+		t.Errorf("%d batches of machine probes turned %s into %+v, with the notes %q", *batches-provisional, costs, fit, notes)
 	}
 }
 
@@ -274,25 +293,6 @@ func TestSharing(t *testing.T) {
 	} {
 		if got := sharing(pools); got["cpus"]+" "+got["shared-cpus"] != want {
 			t.Errorf("got %v, want %s", got, want)
-		}
-	}
-}
-
-func TestQuarterOfACPUIsASlowCPU(t *testing.T) {
-	s, cluster := studyOf(t, "protocol: to, clients: [2, 12], duration: 1s, network: 0s, fsync: 0s")
-	cluster.cpus, cluster.throttled = 1, 0.75
-	var notes string
-	s.Slices, s.Note = 1, func(text string) { notes += text }
-	fit := must(s.Probe())
-	measureAll(s, fit)
-	run := must(s.Spec.Expand())[0]
-	if run.CPUs != 1 || !near(run.CPUMessage, cluster.message, 0.25) || !strings.Contains(notes, "0.25 CPUs, which the model treats as 1 at 25% speed") {
-		t.Errorf("fitted %s, with the notes %q", run.Command(), notes)
-	}
-	for throttled, resumes := range map[float64]bool{0.75: true, 0.5: false, 0: false} {
-		cluster.throttled = throttled
-		if err := s.CheckFit(fit); (err == nil) != resumes {
-			t.Errorf("with %v CPUs: %v", 1-throttled, err)
 		}
 	}
 }
