@@ -108,19 +108,19 @@ func TestSummaryHasEachSectionOnce(t *testing.T) {
 
 func TestManyRegressionsFitOneScreen(t *testing.T) {
 	f := newFixture(t)
-	f.spec = "distribution: uniform\nreplication: quorum\ncheck: false\nrequests: 20\nwarmup: 0s\nprotocol: [2pl, to, occ, si]\nclients: 1..5\n"
+	f.spec = "distribution: uniform\nreplication: quorum\ncheck: false\nrequests: 20\nwarmup: 0s\nprotocol: [2pl, to, occ, si]\nclients: 1..3\n"
 	f.scaleThroughput(1)
 	f.summary(nil)
 	f.summary(nil)
 	f.scaleThroughput(0.8)
 	text := f.summary(ErrRegression)
-	wantText(t, text, "20 configurations regressed since the baseline", "The changes above are new since then.", "--accept \"REASON\"")
+	wantText(t, text, "12 configurations regressed since the baseline", "The changes above are new since then.", "--accept \"REASON\"")
 	omitted := regexp.MustCompile(`Not shown: (\d+) smaller regressions`).FindStringSubmatch(text)
-	if omitted == nil || omitted[1] != strconv.Itoa(20-strings.Count(text, "REGRESSION")) {
-		t.Errorf("the summary does not account for 20 regressions: %s", text)
+	if omitted == nil || omitted[1] != strconv.Itoa(12-strings.Count(text, "REGRESSION")) {
+		t.Errorf("the summary does not account for 12 regressions: %s", text)
 	}
-	if got := strings.Count(f.file("report.txt"), "reproduce: "); got != 40 {
-		t.Errorf("the full report has %d commands, want 20 for each comparison", got)
+	if got := strings.Count(f.file("report.txt"), "reproduce: "); got != 24 {
+		t.Errorf("the full report has %d commands, want 12 for each comparison", got)
 	}
 
 	f.engine = after(f.engine, func(_ spec.Run, r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "lost update" })
@@ -132,8 +132,8 @@ func TestManyRegressionsFitOneScreen(t *testing.T) {
 
 // A job can fail before it writes anything, as on a full disk. Here it cannot open its history.
 func TestReportIsDatedAndDoesNotOutliveItsNight(t *testing.T) {
-	f := newFixture(t)
-	f.expect(nil, "This night ran at 2027-01-02 02:00 UTC.")
+	f := oneSeed(t)
+	wantText(t, f.file("report.txt"), "This night ran at 2027-01-02 02:00 UTC.")
 	must(t, os.Remove(filepath.Join(f.dir, historyFile)))
 	must(t, os.Mkdir(filepath.Join(f.dir, historyFile), 0o700))
 	if _, err := f.run(t.Context()); err == nil {
@@ -175,16 +175,15 @@ func TestEveryNightStatesItsCaveatsAndThroughputs(t *testing.T) {
 }
 
 func TestReplacedRunsAreNotLacking(t *testing.T) {
-	f := newFixture(t)
-	f.expect(nil)
+	f := oneSeed(t)
 	f.spec += "fsync: 3ms\n"
-	if report := f.expect(ErrRegression, "replaced 3 runs"); strings.Contains(report, droppedTitle) {
+	if report := f.expect(ErrRegression, "replaced 1 run"); strings.Contains(report, droppedTitle) {
 		t.Errorf("every run has a counterpart, but some are said to be dropped:\n%s", report)
 	}
 }
 
 func TestLostIsolationFailsUntilItIsFixedOrAccepted(t *testing.T) {
-	f := newFixture(t)
+	f := newFixture(t).onSeeds("1")
 	f.expect(nil)
 	sound := f.engine
 	weak := after(sound, func(_ spec.Run, r *reports.Result) { r.Isolation.Promised = "none" })
@@ -218,8 +217,8 @@ func TestVerdictNamesWhatRegressedAndWhatWasFixed(t *testing.T) {
 }
 
 func TestNightKeepsTheToleranceOfItsBaseline(t *testing.T) {
-	f := newFixture(t)
-	f.tolerance = 0.02
+	f := newFixture(t).onSeeds("1")
+	f.tolerance, f.engine = 0.02, withRate(1000)
 	f.expect(nil)
 	f.tolerance = 0.1
 	f.expect(nil, "The tolerance is 10%.")

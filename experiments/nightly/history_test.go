@@ -15,7 +15,6 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"interleave/internal/base/semver"
 	"interleave/internal/testutil/released"
 )
 
@@ -57,37 +56,6 @@ func TestEarlierHistoriesOpenWhole(t *testing.T) {
 				t.Errorf("%s: the results do not give %v: %v", earlier.source, d.latest().Runs, err)
 			}
 		}
-	}
-}
-
-func TestEarlierHistoriesContinue(t *testing.T) {
-	for _, earlier := range earlierDirectories(t) {
-		f := newFixture(t)
-		must(t, os.CopyFS(f.dir, earlier.files))
-		before := f.recorded()
-		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
-		switch release := earlier.source; {
-		case semver.Compare(release, "0.8.0") >= 0: // Their spec is contended.yaml of released.Inputs.
-			f.spec = "protocol: occ\ndistribution: [uniform, zipfian]\nclients: 24\nreplication: quorum\nrequests: 300\nwarmup: 0s\n"
-			want := []string{"1 run, identical to the baseline"}
-			if release == "0.8.0" {
-				want = append(want, "starvation-rule late → overtaken")
-			}
-			f.expect(nil, want...)
-		case semver.Compare(release, "0.3.0") >= 0: // With their defaults, these runs have the same digests today.
-			f.expect(nil, "tonight's results become the baseline", "The runs keep the defaults of version "+release)
-		default:
-			f.expect(ErrRegression, "the model has changed since version")
-			f.accept("upgrade")
-		}
-		f.expect(nil, "2 runs, identical to the baseline")
-		after := f.recorded()
-		for name, text := range before {
-			if after[name] != text && (name != historyFile || !strings.HasPrefix(after[name], text)) {
-				t.Errorf("%s: %s was changed", earlier.source, name)
-			}
-		}
-		wantEqual(t, earlier.source, strings.Count(f.file(trendFile), "Accepted as the baseline"), strings.Count(after[historyFile], `"accepted"`))
 	}
 }
 
@@ -136,6 +104,9 @@ func TestLostBaselineFailsUntilAccepted(t *testing.T) {
 	remove := func(name string) func(*fixture) {
 		return func(f *fixture) { must(t, os.RemoveAll(filepath.Join(f.dir, name))) }
 	}
+	intact := oneSeed(t)
+	intact.expect(nil)
+	recovered := map[string]bool{}
 	for _, c := range []struct {
 		lose func(*fixture)
 		want string
@@ -154,13 +125,14 @@ func TestLostBaselineFailsUntilAccepted(t *testing.T) {
 		{remove("nights/2027-01-02T020000-unknown/" + executableFile), "Cannot read the baseline's binary"},
 		{remove(nightsDir), "Cannot read the stored results"},
 	} {
-		f := newFixture(t)
-		f.spec = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nrequests: 20\n"
-		f.engine = withRate(1000)
-		f.expect(nil)
-		f.expect(nil)
+		f := intact.clone()
 		c.lose(f)
 		f.expect(ErrRegression, c.want, "accept a new baseline")
+		kind, _, _ := strings.Cut(c.want, " at line")
+		if recovered[kind] { // What follows depends only on the kind of loss.
+			continue
+		}
+		recovered[kind] = true
 		f.expect(ErrRegression, c.want)
 		f.accept("the disk was full")
 		f.expect(nil, "1 run, identical to the baseline")

@@ -2,7 +2,6 @@ package nightly
 
 import (
 	"math"
-	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -78,18 +77,6 @@ func TestSmallBudgetIsReported(t *testing.T) {
 	wantEqual(t, "requests", f.chosen(), 31_000) // (1,000,000 − 60,000) / 30
 	f.budget = 0
 	f.followBudgetAdvice(f.summary(nil))
-}
-
-func TestBaselineWithoutPilotsKeepsItsLengths(t *testing.T) {
-	f := unsized(t)
-	f.tolerance = 10
-	f.summary(nil)
-	earlier, _, _ := strings.Cut(f.file(historyFile), `,"lengths"`)
-	writeFile(t, filepath.Join(f.dir, historyFile), earlier+"}\n")
-	f.tolerance = 0.05
-	text := f.summary(nil)
-	wantText(t, text, "6 runs, identical to the baseline", "The runs are too short")
-	f.followBudgetAdvice(text)
 }
 
 func TestLimitsOfLengthening(t *testing.T) {

@@ -50,6 +50,15 @@ func newFixture(t *testing.T) *fixture {
 	}
 }
 
+// clone returns a job that continues from a copy of f's directory.
+func (f *fixture) clone() *fixture {
+	c := *f
+	c.work = f.t.TempDir()
+	c.dir = filepath.Join(c.work, "nightly")
+	must(f.t, os.CopyFS(c.dir, os.DirFS(f.dir)))
+	return &c
+}
+
 // withFsync is a build whose disk latency is in its code, so results name the unchanged settings.
 func withFsync(median string) pool.Engine {
 	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
@@ -209,8 +218,7 @@ func TestRegressionRecursUntilAccepted(t *testing.T) {
 }
 
 func TestCleaningUpSparesTheUsersFiles(t *testing.T) {
-	f := newFixture(t)
-	f.expect(nil)
+	f := oneSeed(t)
 	f.expect(nil)
 	f.expect(nil)
 	if _, err := os.Stat(filepath.Join(f.dir, "previous")); err == nil {
@@ -237,6 +245,7 @@ func TestCleaningUpSparesTheUsersFiles(t *testing.T) {
 
 func TestChangedSpec(t *testing.T) {
 	f := newFixture(t)
+	f.engine = withRate(1000)
 	f.expect(nil)
 	const baseline = "nights/2027-01-02T020000-unknown/results.json"
 	before := f.file(baseline)
@@ -244,7 +253,7 @@ func TestChangedSpec(t *testing.T) {
 	wantText(t, verdictOf(f.expect(nil, "3 runs, identical")), "Changes to review", "Added to the spec: simulate run --protocol to ", "--seed 1..3")
 	f.spec = smallSpec + "protocol: [2pl, to]\nseed: [1..2]\n"
 	wantText(t, verdictOf(f.expect(nil, "4 runs, identical")), "Changes to review", "Removed from the spec: simulate run --protocol 2pl ", "--seed 3")
-	f.engine = withFsync("5ms")
+	f.engine = withRate(500)
 	f.expect(ErrRegression, "the baseline, 2027-01-02: REGRESSION  to")
 	if f.file(baseline) != before {
 		t.Error("the baseline's results were rewritten")
@@ -403,8 +412,7 @@ func TestFirstJobKilledBeforeItsEntry(t *testing.T) {
 }
 
 func TestConcurrentJobIsRefused(t *testing.T) {
-	f := newFixture(t)
-	f.expect(nil)
+	f := oneSeed(t)
 	before, report := f.recorded(), f.file("report.txt")
 	mustOpen(t, f.dir)
 	_, err := f.run(t.Context())

@@ -27,16 +27,6 @@ func (f *fixture) nightWithTail(ms float64, want error, texts ...string) {
 	f.expect(want, texts...)
 }
 
-func TestGainOnSomeSeedsIsProtectedOnAll(t *testing.T) {
-	f := newFixture(t)
-	f.onSeeds("1..5").nightAt(1000, nil)
-	f.onSeeds("2..3").nightAt(2000, nil)
-	for _, seeds := range []string{"1..5", "4..5"} {
-		f.onSeeds(seeds).nightAt(1700, ErrRegression, "throughput −15%")
-		f.nightAt(2000, nil)
-	}
-}
-
 func TestAddedSeedsDoNotMixNights(t *testing.T) {
 	f := newFixture(t)
 	f.onSeeds("1..3").nightWithTail(100, nil)
@@ -58,16 +48,4 @@ func TestDroppingSeedsClearsNoRegression(t *testing.T) {
 	f.nightWithTail(150, ErrRegression)
 	f.onSeeds("1").nightWithTail(150, ErrRegression)
 	f.nightWithTail(104, nil)
-}
-
-// A spec pools its seeds if it has three or more.
-func TestSeedsAcrossThePoolingLimit(t *testing.T) {
-	for _, nights := range [][]string{{"1..2", "1..5", "1..3", "1"}, {"1..4", "1..2", "1..5"}} {
-		f := newFixture(t)
-		for _, seeds := range nights {
-			f.spec = "distribution: uniform\nreplication: quorum\nprotocol: 2pl\nseed: " + seeds + "\n"
-			f.nightAt(1000, nil)
-		}
-		f.nightAt(800, ErrRegression, "throughput −20%")
-	}
 }

@@ -15,29 +15,6 @@ import (
 	"interleave/sim/spec"
 )
 
-func TestManyRandomSequencesOfNights(t *testing.T) {
-	for seed := range uint64(10) {
-		followRandomNights(t, 100+seed, 40)
-	}
-}
-
-// In these synthetic histories every random draw changes from night to night, but nothing regresses. The noise is the
-// standard error of a run, and 2% is about what the pilots aim at.
-func TestFalseAlarmsOfLongHistories(t *testing.T) {
-	const histories, nights = 30, 100
-	for i, noise := range []float64{0.02, 0.1} {
-		random, failed, most := rand.New(rand.NewPCG(7, uint64(i))), 0, 0
-		for range histories {
-			n := noisyHistory(random, nights, noise)
-			failed, most = failed+n, max(most, n)
-		}
-		t.Logf("noise %v: %d of %d nights fail, and at most %d of one history", noise, failed, histories*nights, most)
-		if failed > histories*nights/50 {
-			t.Error("want at most 2%")
-		}
-	}
-}
-
 // BenchmarkPlantedLosses measures how often the guide's job detects a loss in one configuration. Both sides of a trial
 // are drawn from seeds that the pilots did not use, so every random draw differs. It is a benchmark because it takes minutes.
 func BenchmarkPlantedLosses(b *testing.B) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/regress"
 	"interleave/sim/spec"
@@ -18,7 +19,9 @@ import (
 // A job follows random sequences of gains, losses, lucky nights, reverts and acceptances. The oracle keeps only the best
 // confirmed level of each metric. One level is 3%, so a change of one is within the tolerance, and a change of two is not.
 func TestRandomSequencesOfNights(t *testing.T) {
-	followRandomNights(t, 1, 25)
+	for seed := range suite.Choose[uint64](t, 1, 10) {
+		followRandomNights(t, 1+seed, suite.Choose(t, 10, 40))
+	}
 }
 
 func followRandomNights(t *testing.T, seed uint64, nights int) {
@@ -136,8 +139,9 @@ func TestDeclineAfterAnImprovement(t *testing.T) {
 }
 
 func TestLuckyNightIsNotProtected(t *testing.T) {
+	first := oneSeed(t)
 	for rates, want := range map[[2]float64]error{{1060, 1049}: nil, {1060, 1051}: ErrRegression, {2000, 1899}: nil, {2000, 1901}: ErrRegression} {
-		f := oneSeed(t)
+		f := first.clone()
 		f.engine = withRates(rates[0], rates[1])
 		wantEqual(t, rates, strings.Contains(f.expect(nil), "do not confirm the gain of 1 configuration"), want == nil)
 		wantEqual(t, rates, strings.Contains(f.nightAt(1000, want), "REGRESSION"), want != nil)
@@ -220,9 +224,20 @@ func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 	return failed
 }
 
-// Pilot runs aim at about this noise.
-func TestNoiseRarelyFailsANight(t *testing.T) {
-	if failed := noisyHistory(rand.New(rand.NewPCG(1, 2)), 100, 0.02); failed > 2 {
-		t.Errorf("%d of 100 nights fail, want at most 2", failed)
+// In these synthetic histories every random draw changes from night to night, but nothing regresses. The noise is the
+// standard error of a run, and 2% is about what the pilots aim at.
+func TestFalseAlarmsOfLongHistories(t *testing.T) {
+	const nights = 100
+	histories := suite.Choose(t, 1, 30)
+	for i, noise := range suite.Choose(t, []float64{0.02}, []float64{0.02, 0.1}) {
+		random, failed, most := rand.New(rand.NewPCG(7, uint64(i))), 0, 0
+		for range histories {
+			n := noisyHistory(random, nights, noise)
+			failed, most = failed+n, max(most, n)
+		}
+		t.Logf("noise %v: %d of %d nights fail, and at most %d of one history", noise, failed, histories*nights, most)
+		if failed > histories*nights/50 {
+			t.Error("want at most 2%")
+		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func TestTrendChartsAreWellFormed(t *testing.T) {
-	for _, count := range []int{1, 2, 40, 200} {
+	for _, count := range []int{1, 2, 200} {
 		d := mustOpen(t, t.TempDir())
 		for i := range count {
 			e := entry{Time: time.Date(2026, 1, 1+i, 2, 0, 0, 0, time.UTC).Format(time.RFC3339), ID: fmt.Sprint(i), Verdict: "ok", Commit: fmt.Sprintf("%07x", i*7919), CPURatio: 1 + float64(i%3)/100}

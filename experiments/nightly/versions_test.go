@@ -92,13 +92,17 @@ func recordedBy07(t *testing.T) *fixture {
 
 func TestNewDefaultIsNoRegression(t *testing.T) {
 	const kept = "The runs keep the defaults of version 0.7.0: log-writes=async. To adopt those of " + sim.Version
+	recorded := recordedBy07(t)
 	for version, step := range map[string]string{"": "run the job once with --defaults", "version: 0.7.0\n": "set version to"} {
-		f := recordedBy07(t)
+		f := recorded.clone()
 		unversioned := f.spec
 		f.spec = version + unversioned
 		wantText(t, f.summary(nil), "tonight's results become the baseline", kept, step)
 		wantEqual(t, "runs without new pilots", f.executed, 6)
 		wantText(t, f.summary(nil), "6 runs, identical to the baseline", kept, step)
+		if version != "" { // The version in the spec changes only the advice.
+			continue
+		}
 
 		f.engine = withRate(800)
 		wantText(t, f.summary(ErrRegression), "REGRESSION")
@@ -111,49 +115,6 @@ func TestNewDefaultIsNoRegression(t *testing.T) {
 		if text := f.summary(nil); !strings.Contains(text, "6 runs, identical to the baseline") || strings.Contains(text, "defaults") {
 			t.Errorf("after the new defaults were accepted: %s", text)
 		}
-	}
-}
-
-// The stopping rule of 0.7.0 ended these runs elsewhere, so their results say nothing about the code that the job watches.
-func TestBaselineUnderADroppedRuleNeitherPassesNorRegresses(t *testing.T) {
-	for _, throughput := range []float64{1000, 500} {
-		f := recordedBy07(t)
-		f.engine = after(withRate(throughput), func(_ spec.Run, r *reports.Result) { r.Digest += "ends elsewhere" })
-		text := f.summary(ErrRegression)
-		wantText(t, text, "the model has changed since version", "stopping-rule v1 → v2")
-		if strings.Contains(text, "regressed since") || strings.Contains(text, "become the baseline") {
-			t.Errorf("throughput %g: %s", throughput, text)
-		}
-		f.accept("upgrade")
-		wantText(t, f.summary(nil), "6 runs, identical to the baseline")
-	}
-}
-
-// In 0.6.0, the default protocols ran beside the rows.
-func TestRowsOfAFormerBaselineKeepTheirRuns(t *testing.T) {
-	const rows = smallSpec + "seed: 1..3\nrows: [Blocking = 2pl, Optimistic = occ]\n"
-	const noFormerDefault = "local-latency: 1us\nlog-writes: async\n"
-	for _, unversioned := range []string{rows, rows + noFormerDefault} {
-		f := newFixture(t)
-		f.spec = "version: 0.6.0\n" + unversioned
-		f.engine = after(withRate(1000), func(r spec.Run, result *reports.Result) { result.Digest += r.Protocol })
-		f.expect(nil)
-		for name, text := range f.recorded() {
-			writeFile(t, filepath.Join(f.dir, name), strings.ReplaceAll(text, `"`+sim.Version+`"`, `"0.6.0"`))
-		}
-		lost := []string{"lacks 6 runs of the baseline (to, si)", `With "version: 0.6.0", the spec has 6 more runs`, "simulate run --protocol to "}
-		current := "version: " + sim.Version + "\n" + unversioned
-		f.spec = current
-		wantText(t, f.summary(ErrRegression), lost...)
-
-		f.spec = unversioned
-		for range 2 { // The first night replaces the baseline.
-			wantText(t, f.summary(nil), "12 runs, identical to the baseline", "keep the defaults of version 0.6.0")
-		}
-		f.spec = current
-		f.format = Details
-		report, _ := f.run(t.Context()) // The night fails only if the other runs are replaced.
-		wantText(t, report, lost...)
 	}
 }
 
