@@ -30,6 +30,9 @@ func TestTheFirstChartShowsThePairOfTheSentence(t *testing.T) {
 	if !strings.HasPrefix(a.Sentence, "`2PL` overtakes `OCC` with --pipeline;") || !slices.Contains(a.Facts, "workload ycsb") {
 		t.Errorf("got %+v", a)
 	}
+	if text := senstext.Text(r, layout.Styler{}, layout.ScreenWidth, senstext.Full); strings.Count(text, "ranking changes") != 1 {
+		t.Errorf("want the verdict once:\n%s", text)
+	}
 	check := func(want map[string]float64) {
 		t.Helper()
 		if all := charts.Tornadoes(r); len(all) != 2 || all[0].Title != "Margin OCC/2PL in throughput" || all[1].FileName() != "sensitivity-throughput" {
@@ -61,13 +64,6 @@ func TestTheAnswerCoversEveryScenario(t *testing.T) {
 	if a.Sentence != "The alternatives change the ranking in 1 of 2 scenarios." || len(rows) != 8 ||
 		rows[3].Cells[3].Text != "–" || rows[7].Cells[3].Text != "leads OCC with --pipeline" {
 		t.Errorf("got %+v", a)
-	}
-}
-
-func TestTheVerdictStandsOnce(t *testing.T) {
-	text := senstext.Text(reversalOfSecondPlace(t, ""), layout.Styler{}, layout.ScreenWidth, senstext.Full)
-	if strings.Count(text, "ranking changes") != 1 {
-		t.Errorf("got\n%s", text)
 	}
 }
 

@@ -87,3 +87,14 @@ func TestCommandsRepeatTheRuns(t *testing.T) {
 		}
 	}
 }
+
+func TestUsualAlternatives(t *testing.T) {
+	for _, c := range []struct{ flags, has, lacks string }{
+		{twoProtocols, "--logic node|--timestamps oracle|--commit parallel|--mpl 6|--replicas 5 --nodes 5|--rmw 0.1|--param 2pl.detect=probe|--network five-regions", "eight-regions|detect=off|--leaders|--seed|--commit two-phase"},
+		{twoProtocols, "--fresh-keys|--clock-skew 20ms --timestamps clock|--think|--loss|--bandwidth|--latch|--cpu-message", "--param"},
+		{"--protocol spanner,calvin --network five-regions --nodes 5", "--followers next|--cpu-sequence|--region-delay", "--logic client|--leader-sync serial|--full-replication|--param calvin"},
+		{"--protocol innodb --distribution uniform", "innodb_lock_wait_timeout", "transaction_isolation|server"},
+	} {
+		wantAlternatives(t, c.flags, c.has, c.lacks)
+	}
+}

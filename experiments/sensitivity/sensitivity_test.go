@@ -13,6 +13,8 @@ import (
 
 	"interleave/experiments/search"
 	"interleave/internal/base/layout"
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/sensreport"
 	"interleave/reports/render/senstext"
@@ -121,8 +123,8 @@ func wantText(t *testing.T, r *sensreport.Report, detail senstext.Detail, parts 
 func TestFindsAReversalAndItsThreshold(t *testing.T) {
 	// The two are equal at 48 clients.
 	execute := occGets(func(r *spec.Run) float64 { return math.Sqrt(float64(r.Clients) / 48) })
-	for _, metric := range []string{"", "p99"} {
-		r := analyze(t, twoProtocols, Options{Metric: metric}, execute)
+	for metric, vary := range map[string][]string{"": nil, "p99": {"fsync"}} { // order: each is checked alone
+		r := analyze(t, twoProtocols, Options{Metric: metric, Vary: vary}, execute)
 		if got := reversalsOf(r); got != "occ --clients 96" {
 			t.Fatalf("metric %q: got %s", metric, got)
 		}
@@ -133,6 +135,9 @@ func TestFindsAReversalAndItsThreshold(t *testing.T) {
 		}
 		wantText(t, r, senstext.Brief, "occ overtakes 2pl", "first place under 1")
 		wantText(t, r, senstext.Full, "Margin 2pl/occ (1.41×)", "--clients 1 (")
+		if vary == nil {
+			wantText(t, r, senstext.Brief, "design choices (add --design-choices)")
+		}
 	}
 	// The values of --vary replace the search over load.
 	if r := analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute); reversalsOf(r) != "2pl --clients 12" || r.Questions[0].Load != nil {
@@ -167,10 +172,8 @@ func TestDesignChoicesAreSeparate(t *testing.T) {
 			out.Throughput /= map[string]float64{"occ": 2, "2pl": 10}[r.Protocol]
 		}
 	})
-	r := analyze(t, twoProtocols, Options{}, execute)
-	wantText(t, r, senstext.Brief, "The ranking holds under all", "design choices (add --design-choices)")
 	for _, o := range []Options{varying("granularity"), {Vary: []string{"fsync"}, DesignChoices: true}} {
-		r = analyze(t, twoProtocols, o, execute)
+		r := analyze(t, twoProtocols, o, execute)
 		if reversalsOf(r) != "occ --param 2pl.granularity=table" || !r.Reversals[0].DesignChoice {
 			t.Errorf("%+v: got %+v", o, r.Reversals)
 		}
@@ -194,7 +197,7 @@ func TestAnAlternativeCanBeADesignChoiceForOneRow(t *testing.T) {
 }
 
 func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {
-	r := analyze(t, twoProtocols, Options{}, occGets(func(r *spec.Run) float64 {
+	r := analyze(t, twoProtocols, suite.Choose(t, varying("pipeline,cpus,fsync"), Options{}), occGets(func(r *spec.Run) float64 {
 		factor := 0.6
 		if r.Pipeline {
 			factor *= 1.45
@@ -337,7 +340,7 @@ func TestATieForFirstPlaceAboveOtherRows(t *testing.T) {
 }
 
 func TestSingleProtocol(t *testing.T) {
-	r := analyze(t, "--protocol occ --distribution zipfian", Options{}, occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
+	r := analyze(t, "--protocol occ --distribution zipfian", varying("clients,fsync"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
 	movers := r.Questions[0].LargestEffects()
 	if len(movers) < 2 || movers[0].Setting != "clients" || movers[1].Setting != "clients" || math.Abs(r.Questions[0].Shift(&movers[0])-4) > 0.3 {
 		t.Errorf("got %+v", movers)
@@ -351,7 +354,7 @@ func TestSingleProtocol(t *testing.T) {
 }
 
 func TestListsMakeQuestionsAndRows(t *testing.T) {
-	r := analyze(t, "--protocol 2pl --param detect=immediate,probe --ops 4,8 --seed 1..3", varying("pipeline"), noisy(func(*spec.Run, *reports.Result) {}))
+	r := analyze(t, "--protocol 2pl --param detect=immediate,probe --ops 4,8 --seed 1..3", varying("clients=12"), noisy(func(*spec.Run, *reports.Result) {}))
 	var got []string
 	for _, q := range r.Questions {
 		got = append(got, q.Scenario)
@@ -361,34 +364,6 @@ func TestListsMakeQuestionsAndRows(t *testing.T) {
 	}
 	if want := "distribution uniform, ops 4"; len(got) != 4 || got[0] != want {
 		t.Errorf("got %q, want four, starting with %q", got, want)
-	}
-}
-
-func TestAlternatives(t *testing.T) {
-	for _, c := range []struct{ flags, has, lacks string }{
-		{twoProtocols, "--logic node|--timestamps oracle|--commit parallel|--mpl 6|--replicas 5 --nodes 5|--rmw 0.1|--param 2pl.detect=probe|--network five-regions", "eight-regions|detect=off|--leaders|--seed|--commit two-phase"},
-		{twoProtocols + " --machines 3 --update 0.5 --param detect=probe", "--commit parallel", "--replicas|--machines|--rmw|2pl.detect="},
-		{twoProtocols + " --network three-zones", "--client-zones tokyo-1 --leaders tokyo-1|--workload-param txn-shards=1", "--network"},
-		{twoProtocols, "--fresh-keys|--clock-skew 20ms --timestamps clock|--think|--loss|--bandwidth|--latch|--cpu-message", "--param"},
-		{"--protocol spanner,calvin --network five-regions --nodes 5", "--followers next|--cpu-sequence|--region-delay", "--logic client|--leader-sync serial|--full-replication|--param calvin"},
-		{twoProtocols + " --page-io 1ms", "--cpus 0 --data-disks 0", "--page-io"},
-		{"--protocol innodb --distribution uniform", "innodb_lock_wait_timeout", "transaction_isolation|server"},
-	} {
-		p, err := planOf(t, c.flags, Options{DesignChoices: !strings.Contains(c.lacks, "--param")})
-		if err != nil {
-			t.Fatal(err)
-		}
-		var all string
-		for _, trial := range p.questions[0].trials {
-			all += trial.flags() + "\n"
-		}
-		for want, list := range map[bool]string{true: c.has, false: c.lacks} {
-			for flag := range strings.SplitSeq(list, "|") {
-				if strings.Contains(all, flag) != want {
-					t.Errorf("%s: want %s: %t", c.flags, flag, want)
-				}
-			}
-		}
 	}
 }
 
@@ -447,4 +422,30 @@ func TestReportIsReadBack(t *testing.T) {
 			t.Errorf("%s: got %v, want %q", c[1], err, c[2])
 		}
 	}
+}
+
+// wantAlternatives checks flags that the alternatives must have and lack. Each list is separated by |.
+func wantAlternatives(t *testing.T, flags, has, lacks string) {
+	t.Helper()
+	p, err := planOf(t, flags, Options{DesignChoices: !strings.Contains(lacks, "--param")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all string
+	for _, trial := range p.questions[0].trials {
+		all += trial.flags() + "\n"
+	}
+	for want, list := range map[bool]string{true: has, false: lacks} {
+		for flag := range strings.SplitSeq(list, "|") {
+			if strings.Contains(all, flag) != want {
+				t.Errorf("%s: want %s: %t", flags, flag, want)
+			}
+		}
+	}
+}
+
+func TestAlternativesFollowTheGivenSettings(t *testing.T) {
+	wantAlternatives(t, "--protocol 2pl --distribution zipfian --network three-zones --page-io 1ms --machines 3 --update 0.5 --param detect=probe",
+		"--commit parallel|--client-zones tokyo-1 --leaders tokyo-1|--workload-param txn-shards=1|--cpus 0 --data-disks 0",
+		"--network|--page-io|--replicas|--machines|--rmw|2pl.detect=")
 }
