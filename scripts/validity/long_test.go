@@ -13,16 +13,23 @@ import (
 	"interleave/internal/testutil/golden"
 )
 
-// TestClaimsHold measures every claim and every explanation of a ranking. One that is known not to hold, and says why, may
-// go on so.
+// TestClaimsHold measures every claim and every explanation of a ranking, except those that are known not to hold and say
+// why.
 func TestClaimsHold(t *testing.T) {
 	for _, s := range slices.Concat(sections, explanations) {
 		for i := range s.claims {
-			c := &s.claims[i]
+			c := s.claims[i]
+			if c.reason != "" {
+				continue
+			}
+			// These runs take as long as all others together. Their lead is twentyfold, so it exceeds a far wider interval.
+			if strings.HasSuffix(c.says, "under contention, 600 clients") {
+				c.seeds = fewSeeds
+			}
 			t.Run(c.says, func(t *testing.T) {
 				f := c.check()
 				t.Log(f.shown)
-				if f.failed || !f.holds && c.reason == "" {
+				if f.failed || !f.holds {
 					t.Errorf("no longer holds; reproduce with:\n%s", c.commands())
 				}
 			})

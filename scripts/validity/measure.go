@@ -19,10 +19,13 @@ import (
 const (
 	// seeds is how many independent runs there are of each setting.
 	seeds = 10
-	// t999 is the factor of a two-sided 99.9 % interval from so many runs: Student's t
-	// with 9 degrees of freedom. One row in a thousand that is right fails by chance.
-	t999 = 4.781
+	// fewSeeds are enough for a very large lead.
+	fewSeeds = 3
 )
+
+// t999 has the factor of a two-sided 99.9 % interval, by the number of runs: Student's t with one
+// degree of freedom fewer. One row in a thousand that is right fails by chance.
+var t999 = map[int]float64{fewSeeds: 31.599, seeds: 4.781}
 
 // series is the runs of one combination of settings, one for each seed.
 type series struct {
@@ -69,7 +72,7 @@ func estimateOf(values []float64) estimate {
 	for _, x := range values {
 		squares += (x - mean) * (x - mean)
 	}
-	return estimate{mean, t999 * math.Sqrt(squares/(n-1)/n)}
+	return estimate{mean, t999[len(values)] * math.Sqrt(squares/(n-1)/n)}
 }
 
 // exceeds reports whether f is greater in a than in b, beyond what may be chance. Runs

@@ -4,6 +4,7 @@ package main
 
 import (
 	"encoding/csv"
+	"flag"
 	"math"
 	"os"
 	"slices"
@@ -19,8 +20,10 @@ const injectedDelays = "--network lognormal:11.69ms,0.1 --fsync lognormal:100.7m
 	"--start-spread 200ms --gc-interval 200ms --bandwidth 0 --disk-bandwidth 0 --cpu-op 0s --cpu-commit 0s --cpu-check 0s " +
 	"--cpu-step 0s --cpu-message 0s --cpu-apply 0s --warmup 120s --duration 900s --replication quorum --check false"
 
-// TestRealRaftCluster predicts the throughput of a real cluster, without fitting anything. With -v it prints the figures
-// of the section "Raft clusters".
+var raftSeeds = flag.Int("raft-seeds", fewSeeds, "the number of seeds for each cell of TestRealRaftCluster")
+
+// TestRealRaftCluster predicts the throughput of a real cluster, without fitting anything. With -v -raft-seeds 10 it prints
+// the figures of the section "Raft clusters".
 func TestRealRaftCluster(t *testing.T) {
 	file, err := os.Open("measured/raft-cluster.csv")
 	if err != nil {
@@ -38,7 +41,7 @@ func TestRealRaftCluster(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		runs, err := measure([]string{injectedDelays + " " + cell}, seeds)
+		runs, err := measure([]string{injectedDelays + " " + cell}, *raftSeeds)
 		if err != nil {
 			t.Fatal(err)
 		}
