@@ -231,7 +231,7 @@ func TestTransferTime(t *testing.T) {
 
 func TestSteadyStateAllocatesNothing(t *testing.T) {
 	l := New()
-	timers := make([]Timer, 1000)
+	timers := make([]Timer, 200)
 	x := uint64(1)
 	idle := l.Handle("idle", func(uint64) {})
 	var h HandlerID

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // zipfBins returns the edges of bins over the ranks 0 to n, and the exact probability of each bin. The
@@ -76,8 +78,11 @@ func scaled(p []float64, draws int) []float64 {
 
 func TestZipfProbabilities(t *testing.T) {
 	const draws = 60_000
-	for _, theta := range []float64{0, 0.2, 0.5, 0.99, 1 - 1e-9, 1, 1 + 1e-9, 1.2, 2, 5} {
-		for _, n := range []uint64{1, 2, 3, 10, 1000, 1_000_000, 10_000_000_000, MaxKeys} {
+	for i, theta := range []float64{0, 0.2, 0.5, 0.99, 1 - 1e-9, 1, 1 + 1e-9, 1.2, 2, 5} {
+		for j, n := range []uint64{1, 2, 3, 10, 1000, 1_000_000, 10_000_000_000, MaxKeys} {
+			if !suite.Samples(t, 4, i, j) {
+				continue
+			}
 			z := NewZipf(n, theta)
 			s := Seed(21).Stream("zipf")
 			edges, p := zipfBins(n, theta)
@@ -100,8 +105,11 @@ func TestZipfProbabilities(t *testing.T) {
 // RankFrom follows the Zipf distribution, conditional on the rank being at least the given one.
 func TestZipfTail(t *testing.T) {
 	const draws = 60_000
-	for _, theta := range []float64{0, 0.5, 1, 2, 10} {
-		for _, least := range []uint64{1, 2, 63, 1000} {
+	for i, theta := range []float64{0, 0.5, 1, 2, 10} {
+		for j, least := range []uint64{1, 2, 63, 1000} {
+			if !suite.Samples(t, 4, i, j) {
+				continue
+			}
 			const n = 5000
 			z, s := NewZipf(n, theta), Seed(22).Stream("tail")
 			var edges []uint64
@@ -208,7 +216,7 @@ func TestChoosers(t *testing.T) {
 	seen := map[string]bool{}
 	for _, c := range chooserCases {
 		seen[c.name] = true
-		for _, n := range []uint64{1, 2, 7, 64, 1000} {
+		for _, n := range suite.Choose(t, []uint64{1, 7, 1000}, []uint64{1, 2, 7, 64, 1000}) {
 			ch, err := NewChooser(c.name, n, c.params)
 			if err != nil {
 				t.Fatal(err)

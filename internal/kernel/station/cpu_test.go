@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/station"
+	"interleave/internal/testutil/suite"
 )
 
 const meanService = 100 * time.Microsecond
@@ -83,8 +84,8 @@ func TestCPUAgreesWithErlangC(t *testing.T) {
 		jobs = 40_000
 		t999 = 3.883 // two-sided, 19 degrees of freedom
 	)
-	for _, servers := range []int{1, 2, 4, 8} {
-		for _, rho := range []float64{0.5, 0.7, 0.85} {
+	for _, servers := range suite.Choose(t, []int{4}, []int{1, 2, 4, 8}) { // TestCPUAgreesWithMM1 has one server.
+		for _, rho := range suite.Choose(t, []float64{0.7}, []float64{0.5, 0.7, 0.85}) {
 			t.Run(fmt.Sprintf("servers=%d/load=%v", servers, rho), func(t *testing.T) {
 				pw := erlangC(servers, rho)
 				wait := pw / (float64(servers) * (1 - rho))

@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package rng
 
@@ -11,7 +11,7 @@ import (
 
 // The test compiles the package for an architecture on which the compiler fuses multiplications and
 // additions, and searches the assembly for fused instructions. The golden values would also detect them
-// there, but this test names the line.
+// there, but this test names the line. The rule float-fma of tools/lint checks the source.
 func TestNoFusedInstructions(t *testing.T) {
 	cmd := exec.Command("go", "build", "-gcflags=interleave/internal/kernel/rng=-S", "interleave/internal/kernel/rng")
 	cmd.Env = append(os.Environ(), "GOARCH=arm64", "GOOS=linux", "CGO_ENABLED=0")
