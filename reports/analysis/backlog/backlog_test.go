@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/kernel/event"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/client"
 )
@@ -94,7 +95,7 @@ func TestVerdicts(t *testing.T) {
 		{"collapsed before the fault", queue{rate: 1000, capacity: thrashing, limit: 80, from: 7}, 10, result.Overloaded, 0},
 		{"early fault", queue{rate: 1000, capacity: phases(2000, 0, 2000), from: 0.01}, 10, result.NoBaseline, 0},
 	} {
-		for seed := range uint64(5) {
+		for seed := range suite.Choose[uint64](t, 1, 5) {
 			a := c.queue.judge(seed, c.seconds)
 			if a.Backlog.Verdict != c.want || (a.RecoveryNS != nil) != (c.want == result.Recovered) {
 				t.Errorf("%s, seed %d: %+v, want %s", c.name, seed, a.Backlog, c.want)

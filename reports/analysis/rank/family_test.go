@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 )
@@ -54,14 +56,14 @@ func wins(c *Comparison) (n int) {
 }
 
 func TestEqualProtocolsRarelyColourACell(t *testing.T) {
-	for _, m := range []noisyMap{
+	maps := []noisyMap{
 		{side: 4, seeds: 1, interval: 1},
 		{side: 4, seeds: 2, interval: 1},
-		{side: 4, seeds: 5, interval: 1},
 		{side: 4, seeds: 3},
 		{side: 4, seeds: 3, interval: 0.2}, // as in runs that are too short
-		{side: 10, seeds: 3, interval: 1},
-	} {
+	}
+	larger := []noisyMap{{side: 4, seeds: 5, interval: 1}, {side: 10, seeds: 3, interval: 1}}
+	for _, m := range append(maps, suite.Choose(t, nil, larger)...) {
 		corrected, uncorrected := 0, 0
 		m.comparisons(100, func(c *Comparison) {
 			corrected += min(wins(c), 1)

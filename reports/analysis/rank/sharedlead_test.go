@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 )
@@ -12,7 +13,7 @@ import (
 // A shared lead needs only one rival to fall behind, so many equal protocols have more chances of one than of a winner.
 func TestManyEqualProtocolsRarelyShareALead(t *testing.T) {
 	const mean, deviation, maps, side = 1000, 50, 200, 3
-	for _, protocols := range []int{3, 5} {
+	for _, protocols := range suite.Choose(t, []int{5}, []int{3, 5}) {
 		var runs []*result.Result
 		for i := range side * side * protocols {
 			settings := fmt.Sprintf("p%d ops=%d keys=%d", i/side/side, 1+i/side%side, 1+i%side)

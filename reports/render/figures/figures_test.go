@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/reports/analysis/percentile"
 	"interleave/reports/render/charts"

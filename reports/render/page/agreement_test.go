@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/render/charts"

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
@@ -138,7 +139,7 @@ func TestLatencyRankingWarnsOfLostRequests(t *testing.T) {
 
 // Every layout fits for every unit, also with negative and undefined values.
 func TestRankedLayouts(t *testing.T) {
-	for _, shape := range [][4]int{{2, 1, 1, 1}, {3, 12, 1, 1}, {1, 12, 1, 1}, {2, 9, 3, 1}, {1, 9, 3, 1}, {2, 3, 3, 3}, {1, 3, 3, 3}} {
+	for i, shape := range [][4]int{{2, 1, 1, 1}, {3, 12, 1, 1}, {1, 12, 1, 1}, {2, 9, 3, 1}, {1, 9, 3, 1}, {2, 3, 3, 3}, {1, 3, 3, 3}} {
 		var all []*result.Result
 		for i := range shape[0] * shape[1] * shape[2] * shape[3] {
 			scene := i / shape[0]
@@ -148,7 +149,10 @@ func TestRankedLayouts(t *testing.T) {
 			r.Availability = &result.Availability{Faults: []result.Fault{{}}}
 			all = append(all, r, fake.Point(name, at+`"none"`, 1, 100, 2))
 		}
-		for _, name := range []string{"p99", "throughput_lost", "recovery", "deadlocks", "absent.throughput"} {
+		for j, name := range []string{"p99", "throughput_lost", "recovery", "deadlocks", "absent.throughput"} {
+			if !suite.Samples(t, 2, i, j) {
+				continue
+			}
 			got := rankedSummary(t, rankedBy(t, name), all)
 			for line := range strings.SplitSeq(got, "\n") {
 				if layout.Width(line) > layout.ScreenWidth || strings.Contains(line, "NaN") || strings.Contains(line, "Inf") || strings.Contains(line, "ighest throughput among") {
