@@ -11,6 +11,6 @@
 // results. The web UI renders the same values from Lab.Report and Lab.Traces. docs/reference/schedules.md describes
 // the file format.
 //
-// A built-in lab also needs a prediction, entries in expected_test.go and mutation_test.go, a file in
+// A built-in lab also needs a prediction, entries in expected_test.go and mutation_slow_test.go, a file in
 // testdata/screens, and a topic in cmd/internal/weblabs.
 package labs
