@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"interleave/experiments/search"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/reports/analysis/calreport"
 	"interleave/reports/result"

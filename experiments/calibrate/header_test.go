@@ -207,7 +207,7 @@ func TestErrorsHaveExcerptsOfLongCells(t *testing.T) {
 		"%s,throughput\n1,1\n", "throughput,%s\n1\n", "throughput,command\n1,simulate run --clients %s\n",
 	} {
 		for _, piece := range []string{"y", "é "} {
-			got := describePlan(fmt.Sprintf(layout, strings.Repeat(piece, 3000)), Options{})
+			got := describePlan(fmt.Sprintf(layout, strings.Repeat(piece, 1001/len(piece)+1)), Options{})
 			if len(got) > 1000 || !strings.HasPrefix(got, "m.csv: row ") {
 				t.Errorf("%q: got %d bytes: %.300s", layout, len(got), got)
 			}

@@ -14,6 +14,7 @@ import (
 
 	"interleave/experiments/eventrun"
 	"interleave/internal/kernel/fault"
+	"interleave/internal/testutil/suite"
 	"interleave/nodes/runevent"
 	"interleave/reports"
 	"interleave/reports/analysis/replay"
@@ -143,10 +144,8 @@ func checkRandomPlan(t *testing.T, seed uint64) {
 	}
 }
 
-const quickRandomPlans = 4
-
 func TestEventsOfRandomPlans(t *testing.T) {
-	for seed := range uint64(quickRandomPlans) {
+	for seed := range suite.Choose[uint64](t, 4, 100) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { checkRandomPlan(t, seed) })
 	}
 }

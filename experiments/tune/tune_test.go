@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/tunereport"
 	"interleave/reports/result"
@@ -100,7 +102,7 @@ func TestRegisteredProtocolIsTunedAtItsIsolationLevel(t *testing.T) {
 }
 
 func TestOnlyOpenSettingsVaryAndCommandsAreValid(t *testing.T) {
-	report, runs := tuned(t, "--protocol all --backoff 5ms --param 2pl.victim=oldest", Options{Budget: 40}, func(r *spec.Run, result *reports.Result) {
+	report, runs := tuned(t, "--protocol "+suite.Choose(t, "2pl,occ,si,calvin,spanner,postgres", "all")+" --backoff 5ms --param 2pl.victim=oldest", Options{Budget: 40}, func(r *spec.Run, result *reports.Result) {
 		result.Committed += uint64(len(r.Command()))
 	})
 	open := []string{"protocol", "param", "mpl", "mpl-keep", "retry", "backoff-max", "jitter", "seed", "requests", "extend", "commit", "write-path", "read-path"}

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/stats"
 )
 
@@ -148,7 +150,7 @@ func TestEveryBudgetAndSpace(t *testing.T) {
 	constraints := []Constraint{{Sign: 1, Of: OfDefault, Factor: 0.5}, {Sign: 1, Of: OfBest, Factor: 0.9}, {Sign: 1, Of: OfBest, Factor: 0.8}}
 	for _, space := range []Space{{}, {Dimensions: []Dimension{{Size: 2, Weight: 1}}}, cube()} {
 		for references := range constraints {
-			for _, extra := range []int{0, 1, 17, 900} {
+			for _, extra := range []int{0, 1, 17, suite.Choose(t, 150, 900)} {
 				p := Problem{Space: space, Sign: 1, Budget: MinBudget(references) + extra, Constraints: constraints[:references+1], Lengths: planned}
 				f := func(t Trial) Sample { return Sample{Values: []float64{50 + noise(0, t)}} }
 				if first, second := run(t, p, f), run(t, p, f); !reflect.DeepEqual(first, second) {
