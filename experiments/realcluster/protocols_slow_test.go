@@ -34,7 +34,7 @@ func TestEveryProtocol(t *testing.T) {
 		}
 		count++
 		sameMessages(t, c, "replicas=1 protocol="+p.Name+" "+everyOperation)
-		passing(t, c, "protocol="+p.Name+reordered+everyOperation)
+		passing(t, c, "protocol="+p.Name+reordered+everyOperation+" requests=50")
 	}
 	if count != 25 {
 		t.Errorf("%d protocols can be measured, and the manual says 25", count)

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/kernel/rng"
 	"interleave/reports"
+	"interleave/reports/render/senstext"
 	"interleave/sim"
 	"interleave/sim/pool"
 )
@@ -51,4 +52,19 @@ func TestEqualProtocolsAreNotReversed(t *testing.T) {
 			}
 		})
 	}
+}
+
+// With 96 clients, 1,500 requests are too few. The lead is 1.35, against 1.27 in runs of 30,000 requests.
+func TestAReversalInShortRunsSaysSo(t *testing.T) {
+	r := analyze(t, twoProtocols+" --replication quorum --ops 4 --requests 1500", varying("ops=10"), func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
+		for _, j := range jobs {
+			r, err := sim.Run(t.Context(), j.Spec, sim.Options{})
+			if err != nil {
+				return nil, err
+			}
+			results = append(results, r)
+		}
+		return results, nil
+	})
+	wantText(t, r, senstext.Brief, "occ overtakes 2pl --clients 96", "(--clients 96) are so brief", "use --extend both")
 }

@@ -10,10 +10,6 @@ import (
 	"testing"
 
 	"interleave/internal/base/parts"
-	"interleave/reports"
-	"interleave/reports/render/senstext"
-	"interleave/sim"
-	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 
@@ -30,21 +26,6 @@ func TestFalsePositivesAreCorrected(t *testing.T) {
 	if t.Logf("%d of %d analyses have a reversal", found, trials); found > trials/20 {
 		t.Error("too many false positives")
 	}
-}
-
-// With 96 clients, 1,500 requests are too few. The lead is 1.35, against 1.27 in runs of 30,000 requests.
-func TestAReversalInShortRunsSaysSo(t *testing.T) {
-	r := analyze(t, twoProtocols+" --replication quorum --ops 4 --requests 1500", varying("ops=10"), func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
-		for _, j := range jobs {
-			r, err := sim.Run(t.Context(), j.Spec, sim.Options{})
-			if err != nil {
-				return nil, err
-			}
-			results = append(results, r)
-		}
-		return results, nil
-	})
-	wantText(t, r, senstext.Brief, "occ overtakes 2pl --clients 96", "(--clients 96) are so brief", "use --extend both")
 }
 
 // The command of a trial, and that of its question with the trial's flags, both include the trial's runs.
