@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto/history"
 )
 
-// Options selects the additional outputs of Run, and how Run executes the simulation. No option changes the
-// simulated events.
+// Options selects the additional outputs of Run, and how Run executes the simulation. No exported option
+// changes the simulated events.
 type Options struct {
 	// Progress, if not nil, is called periodically with the amount of work done and the total. The unit is requests,
 	// or virtual nanoseconds for a run of fixed duration. In a run on hashicorp/raft, Progress is called on a
@@ -37,4 +37,6 @@ type Options struct {
 
 	// plantBug, which only tests set, tampers with the assembled run.
 	plantBug func(*run)
+	// pilotLimit, which only tests set, limits the number of requests that a pilot run measures in each class.
+	pilotLimit int
 }

@@ -146,6 +146,7 @@ func (l idleLatency) threshold() time.Duration {
 type pilotKey struct {
 	identity   string
 	generators int
+	samples    int
 	ownDesign  bool
 }
 
@@ -218,7 +219,10 @@ func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []result
 // idleLatencies returns the latency of each class under s, from a pilot run or from the cache.
 func (r *run) idleLatencies(s spec.Run, observer *pilot) ([]idleLatency, error) {
 	observer.generators = r.generators()
-	key := pilotKey{s.Identity(), observer.generators, observer.ownDesign}
+	if r.opt.pilotLimit > 0 {
+		observer.samples = min(observer.samples, r.opt.pilotLimit)
+	}
+	key := pilotKey{s.Identity(), observer.generators, observer.samples, observer.ownDesign}
 	if latencies, ok := pilots.Get(key); ok {
 		return latencies, nil
 	}
