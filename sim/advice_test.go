@@ -25,8 +25,8 @@ type advice struct {
 	// The map relaxed is for a note that names settings without proposing values. It gives a better value for each
 	// named setting. The test tries each entry in a separate run.
 	relaxed map[string]string
-	// The fields quick and more hold the settings of runs that trigger the advice. The quick tests use only
-	// advice.quick. The slow tests use both fields, with several seeds.
+	// The fields quick and more hold the settings of runs that trigger the advice. The default and slow tests use only
+	// advice.quick. The long tests use both fields, with several seeds.
 	quick string
 	more  []string
 }
@@ -314,19 +314,24 @@ func TestAllAdviceHasACase(t *testing.T) {
 	}
 }
 
-func TestAdviceHelps(t *testing.T) {
+// The slow test TestAdviceHelps also follows the advice.
+func TestAdviceIsGiven(t *testing.T) {
 	for _, a := range allAdvice {
-		if a.quick != "" && !a.try(t, a.quick) {
+		if a.quick != "" && a.find(runFlags(t, adviceFlags(a.quick))) == "" {
 			t.Errorf("%s does not prompt %s %q", a.quick, a.kind, a.phrase)
 		}
 	}
+}
+
+func adviceFlags(settings string) []string {
+	return append([]string{"protocol=2pl", "check=false"}, strings.Fields(settings)...)
 }
 
 // try runs the settings, follows the advice that the run gives, and checks that the advice helped. It reports
 // whether the run gave the advice.
 func (a advice) try(t *testing.T, settings string) (prompted bool) {
 	t.Helper()
-	flags := append([]string{"protocol=2pl", "check=false"}, strings.Fields(settings)...)
+	flags := adviceFlags(settings)
 	before := runFlags(t, flags)
 	text := a.find(before)
 	if text == "" {

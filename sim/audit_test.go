@@ -41,7 +41,7 @@ func TestChecksPassOnEveryWritePath(t *testing.T) {
 		"protocol=2pl keys=50 ops=4 update=1 workload-param=undo=0.5",
 		"protocol=postgres sql=tpcb-like",
 	} {
-		r := runFaulty(t, fastFailover+settings)
+		r := runFaulty(t, fastFailover+"think=8ms "+settings)
 		mustBeOK(t, r)
 		want := 10
 		if strings.Contains(settings, "delete") {
@@ -68,7 +68,7 @@ func TestRealTimeOrderIsCheckedWhereItHolds(t *testing.T) {
 		"protocol=to timestamps=clock": "serializable",
 		"protocol=tictoc":              "serializable", // not strict: a reader's commit timestamp may be in the past
 	} {
-		r := runFaulty(t, fastFailover+settings)
+		r := runFaulty(t, fastFailover+"ops=4 think=10ms "+settings)
 		if mustBeOK(t, r); r.Isolation.Promised != want || r.Isolation.Found != want {
 			t.Errorf("%s: guaranteed %s, observed %s; want %s", settings, r.Isolation.Promised, r.Isolation.Found, want)
 		}
@@ -130,7 +130,7 @@ func TestBugsAfterFailover(t *testing.T) {
 		{"protocol=failover-drops-write check=false ops=1", "isolation skipped, durability failed", "on s1 was never installed", reports.VerdictDurability},
 		{"protocol=failover-drops-write check=false ops=8", "isolation skipped, durability failed, atomicity failed", "on s1 is not", reports.VerdictAtomicity},
 	} {
-		r := runFaulty(t, fastFailover+"distribution=uniform update=1 "+c.settings)
+		r := runFaulty(t, fastFailover+"distribution=uniform update=1 think=2ms "+c.settings)
 		if r.Verdict != c.verdict || statuses(r) != c.checks || !strings.Contains(r.Why, c.why) {
 			t.Errorf("%s: %s (%s): %s", c.settings, r.Verdict, statuses(r), r.Why)
 		}

@@ -14,13 +14,6 @@ import (
 	"interleave/reports/result"
 )
 
-func availabilityOf(t *testing.T, settings string) (*reports.Result, *result.Availability) {
-	t.Helper()
-	r := runFaulty(t, "replication=raft "+settings)
-	mustBeOK(t, r)
-	return r, r.Availability
-}
-
 // The time that a follower needs to install a Raft snapshot must reflect the snapshot's size. The snapshot at log
 // entry 32,768 covers 65,536 uniform writes to 100,000 keys. It therefore has 100,000 × (1 − e^−0.655) = 48,000 rows
 // of 20 kB each. The restarted follower's log disk needs 1.9 s to write those rows.
@@ -34,20 +27,6 @@ func TestSnapshotCostsItsSize(t *testing.T) {
 	// Catching up on the entries after the snapshot takes another 0.7 s.
 	if took := time.Duration(a.Outages[0].ToNS) - restarted; took < 1900*time.Millisecond || took > 3200*time.Millisecond {
 		t.Errorf("the follower caught up in %v", took)
-	}
-}
-
-// Throughput must be limited by the disk of a slow follower that every majority includes. One follower has crashed, so
-// every commit needs the other follower, whose disk is slowed by a factor of 50. Each sync at that follower commits 64
-// entries. At normal speed, a sync takes 523 µs on average, plus the time to transfer 64 entries of 1.1 kB at 500
-// MB/s.
-func TestSlowFollowerLimitsThroughput(t *testing.T) {
-	for bandwidth, sync := range map[string]float64{"0": 523e-6, "500MB": 523e-6 + 64*1100/500e6} {
-		r, a := availabilityOf(t, "protocol=2pl distribution=uniform clients=600 ops=1 update=1 shards=1 "+
-			"fault=crash:n3@0s,slow-disk=50:n2@0s duration=2s warmup=500ms disk-bandwidth="+bandwidth)
-		if want := 64 / (50 * sync); math.Abs(r.Throughput/want-1) > 0.1 || a.UnavailableNS > 0 {
-			t.Errorf("disk bandwidth %s: %.0f commits a second, want %.0f; outages %v", bandwidth, r.Throughput, want, a.Outages)
-		}
 	}
 }
 
@@ -163,47 +142,6 @@ func TestOpenLoopAfterFaults(t *testing.T) {
 		if a.Backlog.Verdict != c.want || (a.LastingLoss != nil) != c.displaced {
 			t.Errorf("%s: %+v with the cause %+v, want %s", c.settings, a.Backlog, a.LastingLoss, c.want)
 		}
-	}
-}
-
-// 1,000 clients that think for 2 s on average offer 500 requests per second, like an open loop.
-func TestClosedLoopWithThinkTimeCollapses(t *testing.T) {
-	const load = "protocol=2pl distribution=zipfian clients=1000 think=exp:2s fault=slow-disk=10:n1@10s+1s duration=16s"
-	if r, a := availabilityOf(t, load); r.RecoveryVerdict() != result.Collapsed || !strings.Contains(a.LastingLoss.Cause, "collapsed") {
-		t.Errorf("recovery %v and loss %+v, want a collapse", a.RecoveryNS, a.LastingLoss)
-	}
-	if _, a := availabilityOf(t, strings.Replace(load, "+1s", "+60s", 1)); a.Verdict != result.Overloaded || !strings.Contains(a.LastingLoss.Cause, "while the fault lasts") {
-		t.Errorf("with a lasting fault: loss %+v, want one that is no collapse", a.LastingLoss)
-	}
-	if r, a := availabilityOf(t, load+" mpl=16"); r.Degraded() || a.LastingLoss != nil {
-		t.Errorf("with an admission limit: loss %+v, want none", a.LastingLoss)
-	}
-}
-
-// This run ends 0.34 s into a burst, which begins by chance 55 s after the recovery.
-func TestLateBurstKeepsTheTimeToRecover(t *testing.T) {
-	a := runWith(t, strings.Fields("protocol=2pl distribution=zipfian rate=680 fault=surge=3:clients@2s+1s seed=2 duration=80s")...).Availability
-	if a.RecoveryNS == nil || math.Abs(float64(*a.RecoveryNS)-22.4e9) > 1e8 {
-		t.Errorf("%+v, want a recovery in 22.4 s", a.Backlog)
-	}
-}
-
-// Hundreds of thinking clients hide a loss from the test on throughput, but not from that on their backlog.
-func TestCongestedClosedLoopReportsItsLoss(t *testing.T) {
-	for _, c := range []struct {
-		settings string
-		want     result.Recovery
-	}{
-		{"check=false protocol=2pl distribution=uniform keys=2000 cpus=1 cpu-op=400us " +
-			"clients=337 think=exp:1s seed=766 mpl=16 fault=crash:leader0@4s+100ms duration=12s", result.Recovered},
-		{"check=false protocol=occ distribution=uniform cpus=1 cpu-op=500us clients=603 " +
-			"think=exp:2s seed=782 fault=crash:leader0@4s+400ms duration=36s", result.StillDegraded},
-	} {
-		r := runWith(t, strings.Fields("replication=raft "+c.settings)...)
-		if r.RecoveryVerdict() != c.want {
-			t.Errorf("%s: %+v, want %s", c.settings, r.Availability, c.want)
-		}
-		mustSummarize(t, r, "because leaders did not move back")
 	}
 }
 

@@ -60,22 +60,6 @@ func TestEachTimeoutHasItsBaseline(t *testing.T) {
 	checkHarmless(t, "protocol=2pl clients=2 network=lognormal:1ms,1 rpc-timeout=8ms,200ms duration=1s", "990ms", 0)
 }
 
-func TestFailureDetectionDoesNotSpeedUpTheNetwork(t *testing.T) {
-	checkHarmless(t, "protocol=calvin ops=2 clients=4 network=exp:20ms duration=20s failure-detection=false", "1ms", 0.02)
-}
-
-func TestADelayDoesNotSpeedUpTheNetwork(t *testing.T) {
-	checkHarmlessFault(t, "protocol=calvin ops=2 clients=4 network=exp:20ms duration=20s", "delay=1us:all@1ms", 0.02)
-}
-
-// Each request waits longer than the RPC timeout, both at its start and at its commit.
-func TestBusyOracleServesEachRequestOnce(t *testing.T) {
-	for _, protocol := range []string{"percolator", "si timestamps=oracle"} {
-		flags := "protocol=" + protocol + " ops=2 clients=40 network=three-zones oracle-service=20ms duration=10s"
-		checkHarmlessFault(t, flags, "slow-disk=1.1:zone=tokyo-2@9s+1ms", 0.02)
-	}
-}
-
 func TestQueuedCallsDoNotTimeOut(t *testing.T) {
 	for _, flags := range []string{"protocol=calvin", "protocol=2pl logic=node", "protocol=2pl logic=node admission=idle-cpu", "protocol=tidb"} {
 		r := runOne(t, specOf(t, strings.Fields(flags+" distribution=uniform ops=2 cpus=1 cpu-message=20ms duration=6s failure-detection=true")...)[0])

@@ -17,7 +17,7 @@ func TestCascades(t *testing.T) {
 		for _, recoverable := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s/recoverable=%v", replication, recoverable), func(t *testing.T) {
 				spec := specOf(t, "protocol=2pl-basic", fmt.Sprintf("param=2pl-basic.recoverable=%v", recoverable), "replication="+replication,
-					"distribution=zipfian", "theta=0.9", "keys=200", "ops=4", "network=three-zones", "clients=18", "requests=1500",
+					"distribution=zipfian", "theta=0.9", "keys=200", "ops=4", "network=three-zones", "clients=18", "requests=400",
 					"workload-param=rollback=0.2", "warmup=0s")[0]
 				res := runOne(t, spec)
 				mustBeOK(t, res)
@@ -68,7 +68,7 @@ func TestUnrecoverableLosesMoney(t *testing.T) {
 // may already have read an attempt's uncommitted writes, so that attempt must be allowed to commit after the
 // measurement ends. The clients are at different distances from the shards.
 func TestDrainCommitsExposedWrites(t *testing.T) {
-	for seed := range 30 {
+	for seed := range suite.Choose(t, 10, 30) {
 		mustBeOK(t, runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20", "network=three-zones",
 			"replication=none", "requests=100", "warmup=0s", fmt.Sprint("seed=", seed+1))[0]))
 	}

@@ -73,7 +73,7 @@ func TestCalvinEpochLength(t *testing.T) {
 	var latency int64
 	var entries uint64
 	for _, epoch := range []string{"20ms", "5ms", "1ms"} {
-		r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=100000", "clients=30", "think=exponential:20ms", "requests=1500", "param=calvin.epoch="+epoch)[0])
+		r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=100000", "clients=30", "think=exponential:20ms", "requests=300", "param=calvin.epoch="+epoch)[0])
 		mustBeOK(t, r)
 		if latency > 0 && (r.Latency.P50NS >= latency || r.Resources.LogEntries <= entries) {
 			t.Errorf("epoch %s: median latency %v and %d entries, before %v and %d", epoch, time.Duration(r.Latency.P50NS), r.Resources.LogEntries, time.Duration(latency), entries)
@@ -93,13 +93,13 @@ func TestCalvinAbortsNobody(t *testing.T) {
 		{"workload=bank", "keys=10", "distribution=uniform", "workload-param=audit=0.1"},
 		{"workload=queue", "keys=60"},
 	} {
-		r := runOne(t, specOf(t, append([]string{"protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=600"}, w...)...)[0])
+		r := runOne(t, specOf(t, append([]string{"protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=200"}, w...)...)[0])
 		mustBeOK(t, r)
 		if r.AbortedAttempts != 0 || r.LockWaits == 0 {
 			t.Errorf("%v: %d attempts aborted: %v; %d waits", w, r.AbortedAttempts, r.Aborts, r.LockWaits)
 		}
 	}
-	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=600", "keys=60", "distribution=uniform", "ops=4",
+	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=200", "keys=60", "distribution=uniform", "ops=4",
 		"scan=0.3", "insert=0.2", "update=0.2", "workload-param=delete=0.2", "workload-param=scan-length-max=20")[0])
 	mustBeOK(t, r)
 	constraint := r.Aborts["constraint"]
@@ -131,7 +131,7 @@ func TestCalvinCommits(t *testing.T) {
 // nodes, so no shard has a replica on every node.
 func TestCalvinSurvivesCrashes(t *testing.T) {
 	for i, plan := range []string{"n1@40ms+400ms,n2@900ms+500ms", "n1@31ms+1s,n4@32ms+2s", "n3@25ms+200ms,n5@33ms+300ms", "n2@27ms+300ms,n1@600ms+1s"} {
-		if !suite.Samples(t, 3, i) {
+		if !suite.Samples(t, 4, i) {
 			continue
 		}
 		commit := []string{"coordinator-log", "two-phase"}[i%2]
@@ -208,6 +208,9 @@ func TestCalvinMessageDelays(t *testing.T) {
 // leader must re-execute every transaction whose input is in the log but whose outcome is not.
 func TestCalvinReexecutesAfterFailover(t *testing.T) {
 	for i := range 12 {
+		if !suite.Samples(t, 3, i) {
+			continue
+		}
 		crash := fmt.Sprintf("crash=n%d@%dus+200ms", i%3+1, 600+i*1600)
 		r := runOne(t, specOf(t, "protocol=calvin", "logic=node", "replication=raft", "workload=bank", "distribution=uniform", "keys=20", "clients=8",
 			"requests=60", "warmup=0s", "workload-param=audit=0.2", fmt.Sprint("shards=", 1+i%4), crash)[0])

@@ -3,23 +3,45 @@
 package sim_test
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 
 	steadiness "interleave/reports/analysis/steady"
+	"interleave/reports/timeline"
+	"interleave/sim"
+	"interleave/sim/spec"
 )
 
-// In each case, doubling 48 or 96 clients gains less than 5%. A closed loop of 384 clients completes about 5,100, 38,000 and
-// 7,200 requests per second.
-func TestLoadNearTheCapacityGetsEnoughClients(t *testing.T) {
-	for settings, sustained := range map[string]bool{
-		"protocol=occ keys=500 theta=0.7 rate=5000":    true,
-		"protocol=mvto keys=2000 theta=0.5 rate=36055": true,
-		"protocol=to keys=300 theta=0.6 rate=9200":     false,
+func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
+	for _, c := range []struct {
+		settings          string
+		raised, sustained bool
+	}{
+		{"distribution=uniform rate=2800 duration=1s", true, true},
+		{"distribution=uniform rate=400 network=20ms duration=5s", true, true},
+		{"distribution=uniform rate=1000 fault=surge=4:clients@500ms+500ms duration=1500ms", true, true},
+		{"distribution=uniform rate=20000 duration=300ms read=1 ops=1 cpus=1 cpu-wakeup=1ms", true, true}, // The CPUs are always busy.
+		{"distribution=uniform rate=2800 duration=1s clients=24", false, false},
+		{"distribution=uniform rate=2800 duration=1s version=0.11.0", false, false},
+		{"distribution=uniform rate=500 duration=1s", false, true},
+		{"distribution=zipfian rate=3000 duration=1s", false, false}, // conflicts are the limit
 	} {
-		r := runWith(t, strings.Fields("distribution=zipfian ops=3 replication=none check=false "+settings)...)
-		if steadiness.Of(r).Sustained() != sustained || !sustained && r.Throughput > 7600 {
-			t.Errorf("%s: %.0f txn/s with %d clients and outcome %v, want sustained %v", settings, r.Throughput, r.Settings().Clients, r.Outcome(), sustained)
+		settings := strings.Fields("protocol=occ replication=quorum " + c.settings)
+		r := runWith(t, settings...)
+		if mustBeOK(t, r); (r.ClientsUsed > 0) != c.raised || steadiness.Of(r).Sustained() != c.sustained {
+			t.Errorf("%s: %d clients and outcome %v, want raised %v and sustained %v", c.settings, r.Settings().Clients, r.Outcome(), c.raised, c.sustained)
+		}
+		stored, err := spec.StoredRun(r.Spec, r.Version)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// A run with an output finds its clients first, and must find the same.
+		traced, err := sim.Run(context.Background(), stored, optionsFor(stored, sim.Options{Timeline: timeline.New(&timeline.Worst{})}))
+		given := runWith(t, append(settings, fmt.Sprint("clients=", r.Settings().Clients))...)
+		if err != nil || traced.Digest != r.Digest || given.Digest != r.Digest {
+			t.Errorf("%s: the stored run, or that with its clients given, differs (%v)", c.settings, err)
 		}
 	}
 }

@@ -1,8 +1,6 @@
 package sim_test
 
 import (
-	"context"
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -10,45 +8,11 @@ import (
 	"interleave/reports/analysis/runset"
 	steadiness "interleave/reports/analysis/steady"
 	"interleave/reports/timeline"
-	"interleave/sim"
-	"interleave/sim/spec"
 )
-
-func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
-	for _, c := range []struct {
-		settings          string
-		raised, sustained bool
-	}{
-		{"distribution=uniform rate=2800 duration=1s", true, true},
-		{"distribution=uniform rate=400 network=20ms duration=5s", true, true},
-		{"distribution=uniform rate=1000 fault=surge=4:clients@500ms+500ms duration=1500ms", true, true},
-		{"distribution=uniform rate=20000 duration=300ms read=1 ops=1 cpus=1 cpu-wakeup=1ms", true, true}, // The CPUs are always busy.
-		{"distribution=uniform rate=2800 duration=1s clients=24", false, false},
-		{"distribution=uniform rate=2800 duration=1s version=0.11.0", false, false},
-		{"distribution=uniform rate=500 duration=1s", false, true},
-		{"distribution=zipfian rate=3000 duration=1s", false, false}, // conflicts are the limit
-	} {
-		settings := strings.Fields("protocol=occ replication=quorum " + c.settings)
-		r := runWith(t, settings...)
-		if mustBeOK(t, r); (r.ClientsUsed > 0) != c.raised || steadiness.Of(r).Sustained() != c.sustained {
-			t.Errorf("%s: %d clients and outcome %v, want raised %v and sustained %v", c.settings, r.Settings().Clients, r.Outcome(), c.raised, c.sustained)
-		}
-		stored, err := spec.StoredRun(r.Spec, r.Version)
-		if err != nil {
-			t.Fatal(err)
-		}
-		// A run with an output finds its clients first, and must find the same.
-		traced, err := sim.Run(context.Background(), stored, sim.Options{Timeline: timeline.New(&timeline.Worst{})})
-		given := runWith(t, append(settings, fmt.Sprint("clients=", r.Settings().Clients))...)
-		if err != nil || traced.Digest != r.Digest || given.Digest != r.Digest {
-			t.Errorf("%s: the stored run, or that with its clients given, differs (%v)", c.settings, err)
-		}
-	}
-}
 
 // The model chooses the number of clients, and hashicorp/raft executes the run that is reported.
 func TestClientsAreAddedUnderRaft(t *testing.T) {
-	const settings = "protocol=occ distribution=uniform rate=2800 duration=400ms replication="
+	const settings = "protocol=occ distribution=uniform rate=2800 duration=250ms replication="
 	library, model := runWith(t, strings.Fields(settings+"raft")...), runWith(t, strings.Fields(settings+"quorum")...)
 	if mustBeOK(t, library); library.RaftModel || library.ClientsUsed == 0 || library.ClientsUsed != model.ClientsUsed || library.Digest != model.Digest {
 		t.Errorf("on the model: %v, with %d clients and digest %s; want the library, %d and %s",
@@ -58,7 +22,7 @@ func TestClientsAreAddedUnderRaft(t *testing.T) {
 
 // With 24 clients, the busiest CPU is idle for a tenth of the time, although the overload is already certain.
 func TestOverloadedRunReachesTheCapacity(t *testing.T) {
-	for _, rate := range []string{"1000", "3000"} {
+	for _, rate := range firstCases(t, 1, []string{"1000", "3000"}) {
 		r := runWith(t, strings.Fields("protocol=2pl distribution=uniform replication=quorum ops=4 cpus=1 cpu-op=exp:500us rate="+rate)...)
 		if busy := runset.HighestUtilization(r); busy < 0.95 || steadiness.Of(r).Sustained() {
 			t.Errorf("rate %s: %.0f txn/s at a utilization of %.2f, want an overload with at least 0.95", rate, r.Throughput, busy)
@@ -67,8 +31,8 @@ func TestOverloadedRunReachesTheCapacity(t *testing.T) {
 }
 
 func TestRequestsDoNotEndARunBeforeItsFaults(t *testing.T) {
-	for _, fault := range []string{"crash=n1@600ms+300ms", "fault=pause:n1@600ms+300ms requests=20"} {
-		r := runWith(t, strings.Fields("protocol=2pl distribution=uniform replication=raft clients=40 think=5ms election-timeout=100ms rpc-timeout=20ms "+fault)...)
+	for _, fault := range []string{"crash=n1@600ms+300ms", "fault=pause:n1@600ms+300ms requests=20 clients=8 ops=2"} {
+		r := runWith(t, strings.Fields("protocol=2pl distribution=uniform replication=raft ops=1 clients=40 think=5ms election-timeout=100ms rpc-timeout=20ms "+fault)...)
 		if mustBeOK(t, r); !r.Faulted() || r.WarmupNS+r.WindowNS < int64(900*time.Millisecond) || r.Latency.MaxNS < int64(100*time.Millisecond) {
 			t.Errorf("%s: the window of %d ns misses the fault", fault, r.WindowNS)
 		}

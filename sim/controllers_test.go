@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/userbug"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -54,10 +55,13 @@ const (
 )
 
 func TestWrapperChangesNothing(t *testing.T) {
-	for _, name := range builtinProtocols() {
+	for i, name := range builtinProtocols() {
+		if name != "mvto" && !suite.Samples(t, 3, i) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
-			settings := briefly
-			if name == "mvto" || name == "2pl" {
+			settings := fewRows + "requests=40 "
+			if name == "mvto" || name == "2pl" && suite.Choose(t, false, true) {
 				settings = leaderChange
 			}
 			want := runFaulty(t, settings+"protocol="+name)

@@ -24,7 +24,7 @@ func TestDisksLimitEveryProtocol(t *testing.T) {
 		"protocol=2pl read=1", "protocol=2pl-ordered read=1", "protocol=calvin read=1", "protocol=foundationdb read=1",
 		"protocol=2pl update=1 page-writes=commit", "protocol=calvin rmw=1 ops=5 page-writes=commit", "protocol=spanner update=1 page-writes=commit",
 	} {
-		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=quorum page-io=1ms requests=600")...)[0])
+		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=quorum page-io=1ms clients=12 requests=300")...)[0])
 		if mustBeOK(t, r); math.Abs(r.Throughput/300-1) > 0.1 {
 			t.Errorf("%s: %.0f txn/s, want about 300", settings, r.Throughput)
 		}
@@ -51,7 +51,7 @@ func TestGrowingBacklogIsUnstable(t *testing.T) {
 		"protocol=2pl page-io=1ms":                         "",
 		"protocol=2pl update=1 page-io=1ms data-disks=64":  "",
 	} {
-		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=quorum requests=400")...)[0])
+		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=quorum clients=12 requests=400")...)[0])
 		if r.Unstable() != (want != "") || !strings.Contains(r.Unsteady(), want) {
 			t.Errorf("%s: unstable %v (%s), want it for %q", settings, r.Unstable(), r.Unsteady(), want)
 		}

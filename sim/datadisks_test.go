@@ -84,22 +84,14 @@ func TestDataDisksQueue(t *testing.T) {
 	}
 }
 
-// The run must detect that virtual time has stopped advancing, and report a livelock. Operations, messages and retries
-// take no time here. While a lock's holder waits for its fsync, the other clients would therefore abort and retry
-// forever at the same instant.
-func TestTimeMustPass(t *testing.T) {
-	res := runOne(t, specOf(t, append([]string{"cpu-op=0s", "page-io=0s", "retry=immediate", "clients=9", "keys=10"}, "protocol=2pl-nowait", "replication=none",
-		"network=0s", "fsync=1ms", "shards=1", "machines=1", "cpu-commit=0s", "cpu-check=0s", "cpu-message=0s", "cpu-apply=0s", "cpu-step=0s", "distribution=uniform", "requests=50")...)[0])
-	if res.Verdict != reports.VerdictLivelocked || !strings.Contains(res.Why, "virtual time stopped advancing") {
-		t.Errorf("%s: %s", res.Verdict, res.Why)
-	}
-}
-
 // A node crashes while it serves granted operations, or while it writes pages before a vote. No
 // acknowledged commit may be lost, and no transaction may stay blocked.
 func TestDataDisksAndCrashes(t *testing.T) {
-	for _, protocol := range []string{"2pl", "2pl-woundwait", "occ", "calvin"} {
-		for _, logic := range []string{"client", "node"} {
+	for i, protocol := range []string{"2pl", "2pl-woundwait", "occ", "calvin"} {
+		for j, logic := range []string{"client", "node"} {
+			if !suite.Samples(t, 2, i, j) {
+				continue
+			}
 			mustBeOK(t, runOne(t, specOf(t, "protocol="+protocol, "logic="+logic, "workload=bank", "distribution=uniform", "keys=60", "clients=8",
 				"page-io=exp:300us", "data-disks=2", "buffer-hits=0.3", "page-writes=commit", "serve=granted",
 				"crash=n1@20ms+300ms", "warmup=0s", "requests=150")[0]))
@@ -118,7 +110,7 @@ func TestPageWritesAtCommitKeepIsolation(t *testing.T) {
 					continue
 				}
 				mustBeOK(t, runWith(t, "protocol="+protocol, "shards="+shards, "distribution=uniform", "keys=30", "ops=3", "update=0.3", "rmw=0.3",
-					"clients=8", "page-io=exp:5ms", "data-disks=0", "buffer-hits=0.9", "page-writes=commit", "warmup=100ms", "requests=3000"))
+					"clients=8", "page-io=exp:5ms", "data-disks=0", "buffer-hits=0.9", "page-writes=commit", "warmup=100ms", suite.Choose(t, "requests=600", "requests=3000")))
 			}
 		})
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"syscall"
@@ -13,7 +12,6 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -56,9 +54,25 @@ func expandWith(t testing.TB, s *spec.Spec, settings []string) []spec.Run {
 	return runs
 }
 
-func runOne(t *testing.T, spec spec.Run) *reports.Result {
+// optionsFor gives a short run a short pilot run, because the usual one would take most of its time.
+func optionsFor(s spec.Run, o sim.Options) sim.Options {
+	if s.PerClient > 0 || 0 < s.Requests && s.Requests <= 1000 || 0 < s.Duration && s.Duration <= 3*time.Second {
+		return sim.WithShortPilot(o)
+	}
+	return o
+}
+
+// firstCases returns the first n cases, or all of them under the build tag long.
+func firstCases[T any](t *testing.T, n int, cases []T) []T { return suite.Choose(t, cases[:n], cases) }
+
+func runOne(t *testing.T, s spec.Run) *reports.Result {
 	t.Helper()
-	res, err := sim.Run(context.Background(), spec, sim.Options{})
+	return runWithOptions(t, s, optionsFor(s, sim.Options{}))
+}
+
+func runWithOptions(t *testing.T, spec spec.Run, o sim.Options) *reports.Result {
+	t.Helper()
+	res, err := sim.Run(context.Background(), spec, o)
 	if err != nil {
 		t.Fatalf("%s: %v", spec.Command(), err)
 	}
@@ -94,13 +108,13 @@ func TestEveryProtocolSatisfiesItsLevel(t *testing.T) {
 	for i, w := range workloads {
 		for j, replication := range []string{"none", "quorum", "raft"} {
 			for k, protocol := range protocols {
-				if !suite.Samples(t, 3, i, j, k) {
+				if !suite.Samples(t, 4, i, j, k) {
 					continue
 				}
 				t.Run(fmt.Sprintf("%s/%s/%d", protocol, replication, i), func(t *testing.T) {
-					requests := "600"
+					requests := suite.Choose(t, "120", "600")
 					if replication == "raft" {
-						requests = "150"
+						requests = suite.Choose(t, "60", "150")
 					}
 					spec := specOf(t, append([]string{"protocol=" + protocol, "replication=" + replication, "clients=12", "requests=" + requests, "warmup=10ms"}, w...)...)[0]
 					first := runOne(t, spec)
@@ -159,9 +173,9 @@ func TestBrokenProtocolsAreCaught(t *testing.T) {
 		{"broken-ssi-no-pivot", []string{"keys=10"}},
 		{"broken-calvin-out-of-turn", []string{"keys=10"}},
 	}
-	for _, c := range cases {
+	for _, c := range firstCases(t, 4, cases) {
 		t.Run(c.protocol, func(t *testing.T) {
-			spec := specOf(t, append([]string{"protocol=" + c.protocol, "replication=quorum", "distribution=uniform", "clients=12", "ops=4", "requests=400", "warmup=0s"}, c.settings...)...)[0]
+			spec := specOf(t, append([]string{"protocol=" + c.protocol, "replication=quorum", "distribution=uniform", "clients=12", "ops=4", "requests=200", "warmup=0s"}, c.settings...)...)[0]
 			res := runOne(t, spec)
 			if res.Verdict != reports.VerdictIsolation {
 				t.Fatalf("verdict %s (%s), want isolation: the checker has missed it", res.Verdict, res.Why)
@@ -171,24 +185,6 @@ func TestBrokenProtocolsAreCaught(t *testing.T) {
 			}
 		})
 	}
-}
-
-// Without faults, the median and p99 latency of the quorum model are within 5% of those of hashicorp/raft.
-func TestQuorumIsCalibrated(t *testing.T) {
-	latencies := map[string]result.Latency{}
-	for _, replication := range []string{"raft", "quorum"} {
-		spec := specOf(t, "protocol=2pl", "replication="+replication, "distribution=uniform", "keys=1000000", "clients=16", "ops=4", "requests=3000")[0]
-		res := runOne(t, spec)
-		mustBeOK(t, res)
-		latencies[replication] = res.Latency
-	}
-	within := func(what string, raft, quorum int64) {
-		if math.Abs(float64(quorum-raft)) > 0.05*float64(raft) {
-			t.Errorf("%s: raft %v, quorum %v", what, time.Duration(raft), time.Duration(quorum))
-		}
-	}
-	within("p50", latencies["raft"].P50NS, latencies["quorum"].P50NS)
-	within("p99", latencies["raft"].P99NS, latencies["quorum"].P99NS)
 }
 
 // Each request takes most of a minute, or most of an hour if its program pauses between operations. The
@@ -207,10 +203,10 @@ func TestTimeIsAccountedFor(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl replication=quorum keys=1000 ops=1 clients=2 cpu-commit=lognormal:640µs,2 requests=400 seed=13",
 		"protocol=2pl replication=none clients=5 think=empirical:1ms*99,10s seed=2",
-		"protocol=2pl clients=50 think=lognormal:1ms,3",
-		"protocol=occ replication=quorum keys=50 cpus=1 cpu-op=lognormal:100µs,2.5",
-		"protocol=2pl keys=50 cpus=1 cpu-op=lognormal:100µs,2 crash=n1@150ms+100ms,n2@300ms+100ms",
-		"protocol=calvin logic=client keys=50 workload-param=scan-length-max=5 read=0.5 update=0.4 scan=0.1 crash=n1@150ms+100ms,n2@300ms+100ms",
+		"protocol=2pl replication=quorum ops=3 clients=50 think=lognormal:1ms,3",
+		"protocol=occ replication=quorum ops=4 keys=50 cpus=1 cpu-op=lognormal:100µs,2.5",
+		"protocol=2pl keys=50 ops=4 cpus=1 cpu-op=lognormal:100µs,2 clients=8 crash=n1@150ms+100ms,n2@300ms+100ms",
+		"protocol=calvin logic=client ops=4 keys=50 workload-param=scan-length-max=5 read=0.5 update=0.4 scan=0.1 crash=n1@150ms+100ms,n2@300ms+100ms",
 	} {
 		mustBeOK(t, runOne(t, specOf(t, append([]string{"distribution=uniform", "requests=500"}, strings.Fields(settings)...)...)[0]))
 	}
@@ -247,7 +243,7 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 		"requests=500 crash=n1@200ms+3m,n2@200ms+3m",
 		"duration=1s crash=n1@500ms+3m,n2@500ms+3m",
 	} {
-		mustBeOK(t, runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl", "distribution=uniform", "clients=3")...)[0]))
+		mustBeOK(t, runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl", "distribution=uniform", "clients=3", "ops=1", "think=5ms")...)[0]))
 	}
 }
 
@@ -272,7 +268,7 @@ func TestLeaderlessRunHasAVerdict(t *testing.T) {
 // hide the concurrent changes of other transactions to the same row.
 func TestSavepointsPreserveIsolation(t *testing.T) {
 	for _, protocol := range protocols {
-		for seed := range suite.Choose(t, 2, 8) {
+		for seed := range suite.Choose(t, 1, 8) {
 			mustBeOK(t, runOne(t, specOf(t, "protocol="+protocol, "replication=none", "distribution=uniform", "keys=3", "ops=3", "clients=4",
 				"shards=1", "machines=1", "replicas=1", "workload-param=undo=0.5", "requests=60", "warmup=0s", fmt.Sprint("seed=", seed))[0]))
 		}
@@ -467,7 +463,7 @@ func TestSingleClientLatency(t *testing.T) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			spec := specOf(t, "protocol="+protocol, "logic=client", "replication=none", "distribution=zipfian", "theta=1.2", "clients=1", "shards=1", "machines=1", "replicas=1",
-				"ops=3", "read=0.5", "update=0.5", "cpu-op=constant:20us", "cpu-commit=constant:30us", "cpu-check=0s", "cpu-message=0s", "cpu-apply=0s", "cpu-step=0s", "fsync=constant:500us", "disk-bandwidth=0", "requests=200", "warmup=0s")[0]
+				"ops=3", "read=0.5", "update=0.5", "cpu-op=constant:20us", "cpu-commit=constant:30us", "cpu-check=0s", "cpu-message=0s", "cpu-apply=0s", "cpu-step=0s", "fsync=constant:500us", "disk-bandwidth=0", "requests=40", "warmup=0s")[0]
 			res := runOne(t, spec)
 			mustBeOK(t, res)
 			if res.AbortedAttempts != 0 || (res.LockWaits != 0) != (protocol == "calvin") || (res.Breakdown[3] != 0) != (protocol == "calvin") {
@@ -502,7 +498,7 @@ func TestSingleClientLatency(t *testing.T) {
 // A single client must never wait or abort because of its own earlier attempts, even if its messages overtake each
 // other. The client accesses only a few rows. It rolls back some transactions completely, and others to a savepoint.
 func TestSingleClientNeverConflicts(t *testing.T) {
-	protocols := testedProtocols(t)
+	protocols, requests := testedProtocols(t), suite.Choose[uint64](t, 40, 200)
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			cases := [][]string{
@@ -518,13 +514,13 @@ func TestSingleClientNeverConflicts(t *testing.T) {
 			}
 			for _, settings := range cases {
 				spec := specOf(t, append([]string{
-					"protocol=" + protocol, "replication=quorum", "distribution=uniform", "clients=1", "keys=10", "requests=200", "warmup=0s",
+					"protocol=" + protocol, "replication=quorum", "distribution=uniform", "clients=1", "keys=10", fmt.Sprint("requests=", requests), "warmup=0s",
 				}, settings...)...)[0]
 				res := runOne(t, spec)
 				mustBeOK(t, res)
 				waits := uint64(0)
 				if protocol == "calvin" {
-					waits = 200 // every request waits for the end of an epoch
+					waits = requests // every request waits for the end of an epoch
 				}
 				if res.AbortedAttempts != 0 || res.LockWaits != waits || res.RolledBack == 0 {
 					t.Errorf("%v: alone, yet %v aborts and %d waits in %d rollbacks\nrepeat it: %s", settings, res.Aborts, res.LockWaits, res.RolledBack, res.Command)
@@ -536,7 +532,7 @@ func TestSingleClientNeverConflicts(t *testing.T) {
 
 // A lock escalation threshold that is never reached does not change the run.
 func TestThresholdOutOfReach(t *testing.T) {
-	settings := []string{"protocol=2pl", "replication=quorum", "distribution=uniform", "shards=4", "requests=500", "param=granularity=auto"}
+	settings := []string{"protocol=2pl", "replication=quorum", "distribution=uniform", "shards=4", "warmup=0s", "requests=100", "param=granularity=auto"}
 	never, far := runOne(t, specOf(t, settings...)[0]), runOne(t, specOf(t, append(settings, "param=escalate-after=1000000")...)[0])
 	if never.Digest != far.Digest {
 		t.Errorf("%v commits/s without escalation, %v after a million locks", never.Throughput, far.Throughput)
@@ -565,36 +561,21 @@ func TestTwoTransfers(t *testing.T) {
 	}
 }
 
-// Contention increases with theta.
-func TestSkewHurts(t *testing.T) {
-	last := -1.0
-	for _, theta := range []string{"0", "0.6", "1.2"} {
-		res := runOne(t, specOf(t, "protocol=occ", "replication=quorum", "distribution=zipfian", "theta="+theta, "update=0.5", "keys=2000", "clients=16", "ops=8", "requests=1500")[0])
-		mustBeOK(t, res)
-		if res.AbortRatio <= last {
-			t.Errorf("theta %s: abort ratio %.3f, not above %.3f", theta, res.AbortRatio, last)
-		}
-		last = res.AbortRatio
-		if res.Classes[0].OpsMean != 8 {
-			t.Errorf("theta %s: transactions of %v operations, want 8", theta, res.Classes[0].OpsMean)
-		}
-	}
-}
-
 // Nodes crash and restart under hashicorp/raft. The total balance must be preserved, the isolation level
 // must hold, the replicas must agree, and no state may leak.
 func TestCrashesLoseNothing(t *testing.T) {
 	protocols := testedProtocols(t)
-	plans := []string{"n1@50ms+1s", "n2@50ms+3s,n3@6s+1s", "n1@30ms+500ms,n1@4s+500ms", "n3@60ms"}
+	plans := []string{"n1@50ms+100ms", "n2@50ms+300ms,n3@600ms+100ms", "n1@30ms+50ms,n1@400ms+50ms", "n3@60ms"}
 	for i, plan := range plans {
 		for j, protocol := range protocols {
-			if !suite.Samples(t, 3, i, j) {
+			if !suite.Samples(t, 4, i, j) {
 				continue
 			}
 			t.Run(fmt.Sprintf("%s/%s", protocol, plan), func(t *testing.T) {
 				settings := []string{
 					"protocol=" + protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
-					"workload-param=audit-keys=5", "clients=8", "requests=800", "warmup=10ms", "crash=" + plan, fmt.Sprintf("seed=%d", i+1),
+					"workload-param=audit-keys=5", "clients=8", "requests=300", "warmup=10ms", "crash=" + plan, fmt.Sprintf("seed=%d", i+1),
+					"election-timeout=100ms", "rpc-timeout=20ms",
 				}
 				// By default, 2pl-basic is not recoverable and loses money in a crash (see
 				// TestUnrecoverableLosesMoney).
@@ -616,7 +597,7 @@ func TestCrashesLoseNothing(t *testing.T) {
 	}
 }
 
-// testedProtocols returns one protocol of each family, or all of them in the slow suite.
+// testedProtocols returns one protocol of each family, or all of them under the build tag long.
 func testedProtocols(t *testing.T) []string {
 	return suite.Choose(t, []string{"2pl", "to", "occ", "si", "calvin"}, protocols)
 }

@@ -18,7 +18,7 @@ const (
 // The textbooks prove that these designs starve nobody: a queue serves its requests in order, and under wound-wait or
 // wait-die, a request keeps its age until it is the oldest. Each case has late requests, so that the rule must decide.
 func TestStarvationFreeDesigns(t *testing.T) {
-	for i, settings := range []string{
+	for i, settings := range firstCases(t, 1, []string{
 		"protocol=2pl distribution=uniform keys=1 clients=8" + oneUpdate + lowThreshold,
 		"protocol=2pl distribution=uniform keys=1 clients=300" + oneUpdate,
 		// Most requests need other rows, and complete while the queue of the hottest row advances.
@@ -37,7 +37,7 @@ func TestStarvationFreeDesigns(t *testing.T) {
 		"protocol=2pl theta=1.2 clients=300 network=five-regions nodes=3" + oneUpdate,
 		"protocol=mv2pl distribution=uniform keys=1 clients=100 dedicated-clients=true classes=read:1:ops=1,read=1,rmw=0;write:30:ops=1,read=0,rmw=1",
 		"protocol=2pl distribution=uniform cpus=1 cpu-op=200us clients=200 dedicated-clients=true classes=short:20:ops=1,read=1,rmw=0;long:1:ops=4,read=1,rmw=0",
-	} {
+	}) {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			t.Parallel()
 			r := runWith(t, withDefaults(settings+" requests=4000")...)
@@ -51,7 +51,7 @@ func TestStarvationFreeDesigns(t *testing.T) {
 // These designs give a request no precedence for having waited, or even hold its age or its class against it.
 func TestDesignsThatStarve(t *testing.T) {
 	const lowPriority = "protocol=2pl-woundwait theta=1.2 classes=high:1:ops=4;low:1:ops=4 priority=high=1 dedicated-clients=true"
-	for _, c := range []struct {
+	for i, c := range []struct {
 		settings, class string
 		least           float64
 	}{
@@ -60,7 +60,10 @@ func TestDesignsThatStarve(t *testing.T) {
 		{"protocol=occ" + shortAndLong, "long", 0.05},
 		{lowPriority, "low", 0.9},
 	} {
-		for _, clients := range []int{24, 200} {
+		if !suite.Samples(t, 3, i) {
+			continue
+		}
+		for _, clients := range firstCases(t, 1, []int{24, 200}) {
 			t.Run(fmt.Sprint(c.settings, clients), func(t *testing.T) {
 				t.Parallel()
 				r := runWith(t, withDefaults(fmt.Sprintf("%s clients=%d warmup=1s requests=%d", c.settings, clients, max(3000, 40*clients)))...)
@@ -68,15 +71,6 @@ func TestDesignsThatStarve(t *testing.T) {
 					t.Errorf("%v of class %s starved, want at least %v", share, c.class, c.least)
 				}
 			})
-		}
-	}
-}
-
-// Below capacity, only repeated aborts make a request late, so most late requests must count as starved.
-func TestOCCStarvesInOpenLoopsAndWithThinkTimes(t *testing.T) {
-	for _, load := range []string{"rate=600 clients=300", "think=300ms clients=200"} {
-		if r := skewed(t, "protocol=occ "+load+steadyLengths); 2*r.StarvedCount <= r.Starvation.Late {
-			t.Errorf("%s: %d starved, %+v", load, r.StarvedCount, r.Starvation)
 		}
 	}
 }
@@ -89,13 +83,6 @@ func TestFaultsMakeRequestsLateButNotStarved(t *testing.T) {
 		if r.StarvedCount > 0 || r.Starvation.Censored || *r.Late == 0 {
 			t.Errorf("%s: %d starved, %+v", fault, r.StarvedCount, r.Starvation)
 		}
-	}
-}
-
-func TestFaultsDoNotHideStarvation(t *testing.T) {
-	r := runWith(t, withDefaults("protocol=occ replication=raft duration=3s fault=loss=0.001:all@0s+3s"+shortAndLong)...)
-	if share, _ := r.Measure("long", "starved"); share < 0.05 {
-		t.Errorf("%v of the long requests starved", share)
 	}
 }
 

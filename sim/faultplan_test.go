@@ -22,7 +22,7 @@ func TestEquivalentPlansHaveOneDigest(t *testing.T) {
 	} {
 		var first string
 		for i, plan := range plans {
-			r := runPlan(t, "duration=3s warmup=100ms "+plan)
+			r := runPlan(t, "duration=1500ms warmup=100ms "+plan)
 			mustBeOK(t, r)
 			if digests[r.Digest] = true; i == 0 {
 				first = r.Digest
@@ -44,7 +44,7 @@ func TestFaultNotes(t *testing.T) {
 		"clock-jump=-500ms:n2@200ms":     "the clock of n2 jumped back by 500ms, but leases are safe only below 500ms",
 		"clock-jump=-499ms:n2@200ms":     "",
 	} {
-		notes := strings.Join(runPlan(t, "duration=500ms fault="+plan).Notes, "\n")
+		notes := strings.Join(runPlan(t, "ops=1 duration=500ms fault="+plan).Notes, "\n")
 		if !strings.Contains(notes, want) || want == "" && notes != "" {
 			t.Errorf("%s: notes %q, want %q", plan, notes, want)
 		}

@@ -89,7 +89,7 @@ func TestRecoveryRaces(t *testing.T) {
 // Service resumes as soon as a new leader is elected, without waiting for locks to expire. That requires a
 // coordinator to send its aborts even to a participant that it considers unreachable.
 func TestServiceResumesWithTheElection(t *testing.T) {
-	r := runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform warmup=0s duration=1s "+
+	r := runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform warmup=0s duration=1s clients=8 "+
 		"fault=partition:leader0@100ms election-timeout=300ms rpc-timeout=100ms backoff-max=10ms")...)[0])
 	mustBeOK(t, r)
 	a := r.Availability

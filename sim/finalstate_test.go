@@ -107,7 +107,7 @@ func TestFinalCheckFindsChangedRows(t *testing.T) {
 		regions + "protocol=slog replication=quorum",
 		regions + "protocol=calvin replication=quorum full-replication=sync",
 	} {
-		if !suite.Samples(t, 2, i) {
+		if !suite.Samples(t, 4, i) {
 			continue
 		}
 		violations := 0

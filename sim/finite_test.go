@@ -21,7 +21,7 @@ var requestEnd = regexp.MustCompile(`(?m)^request .* end (\d+)$`)
 // A finite workload completes all its work, however they are divided among the clients. The window
 // ends with the last request.
 func TestWindowEndsWithTheWork(t *testing.T) {
-	for _, clients := range []string{"1", "4", "7", "16", "32", "64", "130"} {
+	for _, clients := range firstCases(t, 3, []string{"1", "7", "130", "4", "16", "32", "64"}) {
 		for _, protocol := range []string{"2pl", "occ"} {
 			r := specOf(t, "workload=queue", "replication=quorum", "protocol="+protocol, "clients="+clients)[0]
 			var trace bytes.Buffer
@@ -135,8 +135,8 @@ func TestQueueCostPerJob(t *testing.T) {
 			}
 			return float64(res.Resources.MessageBytes) / float64(jobs)
 		}
-		if short, long := bytesPerJob(60), bytesPerJob(600); long > 1.5*short {
-			t.Errorf("%s: %.0f message bytes per job of 60, %.0f per job of 600", settings, short, long)
+		if short, long := bytesPerJob(30), bytesPerJob(300); long > 1.5*short {
+			t.Errorf("%s: %.0f message bytes per job of 30, %.0f per job of 300", settings, short, long)
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 func TestQueueReachesEveryLockManager(t *testing.T) {
-	const common = "replication=none shards=1 distribution=uniform keys=12 ops=3 rmw=1 clients=12 requests=60 warmup=0s"
+	const common = "replication=none shards=1 distribution=uniform keys=12 ops=3 rmw=1 clients=12 requests=30 warmup=0s"
 	for _, protocol := range strings.Fields("2pl 2pl-timeout 2pl-basic 2pl-ordered mv2pl rc si ssi") {
 		settings := strings.Fields(common + " protocol=" + protocol)
 		plain := runWith(t, settings...)

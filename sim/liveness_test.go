@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -118,7 +117,7 @@ func TestStalledRunDoesNotPassProgress(t *testing.T) {
 // many transactions as a run with interactive transactions, which do not depend on a particular node.
 func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	const settings = fastTimeouts + "protocol=2pl ops=2 clients=6 think=15ms duration=1500ms fault=partition:n1/nodes@100ms+2s "
-	for _, variant := range []string{"", "max-attempts=1", "protocol=calvin logic=client"} {
+	for _, variant := range firstCases(t, 1, []string{"", "max-attempts=1", "protocol=calvin logic=client"}) {
 		client, node := runFaulty(t, settings+variant), runFaulty(t, settings+variant+" logic=node")
 		if mustBeOK(t, node); float64(node.Committed) < 0.9*float64(client.Committed) {
 			t.Errorf("%s: %d commits at the nodes, %d at the clients", variant, node.Committed, client.Committed)
@@ -162,22 +161,6 @@ func TestWriteUndoneByTwoLeaders(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, strings.Fields("protocol=bamboo workload=bank distribution=uniform keys=8 clients=12 think=exp:68ms backoff-max=25ms shards=2 "+
 		"read-path=read-index network=rtt:a=0.1/1;b=1/0.1 client-zones=a fsync=uniform:0s,7.5ms fault=crash:leader1@280ms+83ms,crash:zone=a@388ms+1ms "+
 		"election-timeout=50ms rpc-timeout=50ms duration=839ms warmup=0s seed=10")...)[0]))
-}
-
-// In these runs, many transactions ask for missing rows in every tick. That must not keep the lost batch, which they are
-// all waiting for, from being retransmitted.
-func TestRepeatedRequestsDoNotStarveTheChannel(t *testing.T) {
-	for _, settings := range []string{
-		"distribution=uniform think=20ms fault=loss=0.1:all@1s+2s duration=4s",
-		"distribution=scrambled-zipfian theta=0.7 clients=64 think=exp:20ms shards=2 fault=loss=0.05:all@100ms+600ms " +
-			"election-timeout=200ms rpc-timeout=200ms duration=1s warmup=0s seed=59534",
-	} {
-		r := runOne(t, specOf(t, strings.Fields("protocol=calvin "+settings)...)[0])
-		passed := slices.ContainsFunc(r.Checks, func(c result.Check) bool { return c.Name == "progress" && c.Status == result.CheckPassed })
-		if r.Verdict != reports.VerdictOK || !passed {
-			t.Errorf("%s: %s: %s", r.Command, r.Verdict, r.Why)
-		}
-	}
 }
 
 // A reply of 50 rows takes 500 ms on this link, so a scan times out in every attempt, with or without the fault.

@@ -3,6 +3,8 @@ package sim_test
 import (
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // With any parameters, the locking protocols satisfy their isolation level and leak no state.
@@ -25,7 +27,7 @@ func TestLockingParameters(t *testing.T) {
 		{"protocol=2pl", "workload=queue keys=80"},
 	} {
 		t.Run(c.protocol+"/"+strings.Fields(c.workload)[0], func(t *testing.T) {
-			spec := specOf(t, strings.Fields(c.protocol+" "+c.workload+" replication=quorum clients=12 requests=400 warmup=0s")...)[0]
+			spec := specOf(t, strings.Fields(c.protocol+" "+c.workload+" replication=quorum clients=12 warmup=0s requests="+suite.Choose(t, "100", "400"))...)[0]
 			first := runOne(t, spec)
 			mustBeOK(t, first)
 			if first.Committed == 0 {

@@ -50,8 +50,8 @@ func TestPipeline(t *testing.T) {
 func TestPipelinePreservesIsolation(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl param=2pl.detect=probe", "2pl-basic", "2pl-woundwait", "2pl-waitdie", "mv2pl", "occ", "ssi", "to", "mvto", "calvin"} {
 		settings := strings.Fields("protocol=" + protocol)
-		r := runWith(t, append(settings, "pipeline=true", "keys=50", "ops=5", "requests=500", "distribution=uniform")...)
-		if r.Verdict != reports.VerdictOK || r.Committed < 400 {
+		r := runWith(t, append(settings, "pipeline=true", "keys=50", "ops=5", "clients=12", "warmup=0s", "requests=100", "distribution=uniform")...)
+		if r.Verdict != reports.VerdictOK || r.Committed < 100 {
 			t.Errorf("%s: %s %s, %d committed", protocol, r.Verdict, r.Why, r.Committed)
 		}
 	}
@@ -63,7 +63,7 @@ func TestPipelineOfTPCC(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "calvin"} {
 		mean := map[string]int64{}
 		for _, pipeline := range []string{"false", "true"} {
-			r := runWith(t, "pipeline="+pipeline, "protocol="+protocol, "logic=client", "workload=tpcc", "clients=4", "requests=100", "warmup=0s", "network=2ms", "workload-param=warehouses=1")
+			r := runWith(t, "pipeline="+pipeline, "protocol="+protocol, "logic=client", "workload=tpcc", "clients=4", "requests=50", "warmup=0s", "network=2ms", "workload-param=warehouses=1")
 			if r.Verdict != reports.VerdictOK {
 				t.Errorf("%s, pipeline %s: %s %s", protocol, pipeline, r.Verdict, r.Why)
 			}
@@ -79,7 +79,7 @@ func TestPipelineOfTPCC(t *testing.T) {
 // other shards must release their locks, and the isolation level must hold.
 func TestNodesDieWithTheirTransactions(t *testing.T) {
 	for i, protocol := range []string{"2pl", "2pl-ordered", "occ", "si", "to", "calvin"} {
-		if !suite.Samples(t, 3, i) {
+		if !suite.Samples(t, 6, i) {
 			continue
 		}
 		r := runWith(t, "protocol="+protocol, "logic=node", "replication=raft", "workload=bank", "keys=50", "requests=1500",

@@ -34,7 +34,7 @@ func wantNoNote(t *testing.T, settings string, category note.Category) {
 	}
 }
 
-// Package diagnosis tests the rules, and TestAdviceHelps prompts each piece of advice. These runs only look as if they
+// Package diagnosis tests the rules, and TestAdviceIsGiven prompts each piece of advice. These runs only look as if they
 // needed advice.
 func TestNoFalseAdvice(t *testing.T) {
 	for _, settings := range []string{
@@ -47,7 +47,7 @@ func TestNoFalseAdvice(t *testing.T) {
 	wantNoNote(t, "protocol=aria commit=two-phase keys=100 param=fallback=true", note.Bias) // a short backoff costs little
 }
 
-// These are observations on which no quick case of TestAdviceHelps depends.
+// These are observations on which no quick case of TestAdviceIsGiven depends.
 func TestObservationsReachTheRules(t *testing.T) {
 	for _, c := range []struct {
 		settings string

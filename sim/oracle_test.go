@@ -31,7 +31,7 @@ func TestOracleCrash(t *testing.T) {
 }
 
 func TestOracleIsNotPartOfAll(t *testing.T) {
-	digest := func(plan string) string { return runSettings(t, failingOracle+"protocol=si fault="+plan).Digest }
+	digest := func(plan string) string { return runSettings(t, failingOracle+"protocol=si ops=1 fault="+plan).Digest }
 	all := digest("delay=2ms:all@100ms+300ms")
 	if all != digest("delay=2ms:nodes+clients/nodes+clients@100ms+300ms") || all == digest("delay=2ms:all+service=oracle@100ms+300ms") {
 		t.Error("a delay of all must affect the links of nodes and clients, but not the oracle's")

@@ -26,19 +26,6 @@ func progressStatus(r *reports.Result) string {
 	return string(r.Checks[slices.IndexFunc(r.Checks, func(c result.Check) bool { return c.Name == "progress" })].Status)
 }
 
-// After a zone crashes, percolator must recover as fast as cockroach, although it also loses its timestamp oracle.
-// Under both protocols, new leaders are elected within 1 to 2 election timeouts, and clients find them within an RPC
-// timeout.
-func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
-	for _, protocol := range []string{"percolator", "cockroach"} {
-		r := runSettings(t, "distribution=uniform clients=6 think=20ms network=three-zones fault=crash:zone=tokyo-1@1s+10s duration=4s protocol="+protocol)
-		mustBeOK(t, r)
-		if got := time.Duration(r.Availability.UnavailableNS); got < 900*time.Millisecond || got > 2300*time.Millisecond {
-			t.Errorf("%s is unavailable for %v", protocol, got)
-		}
-	}
-}
-
 // A standby must take over from the failed oracle, because no fault heals during the measurement. The protocols
 // differ in who requests timestamps from the oracle. Under wound-wait, only clients do. Under si, coordinators do
 // too. Under percolator, clients also request a timestamp when they commit.

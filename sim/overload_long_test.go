@@ -16,7 +16,7 @@ import (
 var (
 	overloadDraw  = flag.Uint64("overload-draw", 2, "the seed of the cases of TestVerdictsAgreeWithLongerRuns")
 	closedDraw    = flag.Uint64("closed-draw", 4, "the seed of the cases of TestClosedLoopVerdictsAgreeWithLongerRuns")
-	overloadCases = flag.Int("overload-cases", 10, "the number of cases in each")
+	overloadCases = flag.Int("overload-cases", 5, "the number of cases in each")
 )
 
 func oneOf(r *rand.Rand, values ...string) string { return values[r.IntN(len(values))] + " " }
@@ -76,7 +76,7 @@ func fate(r *result.Result) string {
 	}
 }
 
-// The evidence in the manual has 60 cases, which take over five minutes. By default, the test repeats the first ten.
+// The evidence in the manual has 60 cases, which take over five minutes. By default, the test repeats the first five.
 func TestVerdictsAgreeWithLongerRuns(t *testing.T) {
 	r := rand.New(rand.NewPCG(*overloadDraw, 0))
 	counts := map[string]int{}

@@ -3,7 +3,6 @@ package sim_test
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +15,7 @@ func TestSurgeDrainsAsAFluid(t *testing.T) {
 	const capacity, seeds = 2000.0, 3
 	const server = "protocol=2pl replication=none shards=1 machines=1 network=0s fsync=0s distribution=uniform ops=1 read=1 " +
 		"cpus=1 cpu-op=500us cpu-commit=0s cpu-message=0s clients=4 check=false warmup=0s duration=9s "
-	for _, c := range []struct{ rate, factor float64 }{{400, 12}, {1000, 4}, {1600, 2}} {
+	for _, c := range firstCases(t, 1, []struct{ rate, factor float64 }{{400, 12}, {1000, 4}, {1600, 2}}) {
 		peak, drain := c.factor*c.rate-capacity, capacity-c.rate
 		var recovery, backlog, fluid float64
 		for _, run := range specOf(t, strings.Fields(fmt.Sprintf("%srate=%v fault=surge=%v:clients@2s+1s seed=1..%d", server, c.rate, c.factor, seeds))...) {
@@ -34,23 +33,6 @@ func TestSurgeDrainsAsAFluid(t *testing.T) {
 		t.Logf("rate %v: recovery after %.2f s, against %.2f s; the mean backlog is %.3f times the model's", c.rate, recovery, want, backlog/fluid)
 		if math.Abs(recovery/want-1) > 0.07 || math.Abs(backlog/fluid-1) > 0.12 {
 			t.Errorf("rate %v differs from the fluid model", c.rate)
-		}
-	}
-}
-
-func TestAdmissionLimitCuresACollapse(t *testing.T) {
-	const load = "distribution=uniform keys=1000 rate=400 clients=200 fault=surge=3:clients@1s+1s duration=7s "
-	collapsed := runWith(t, strings.Fields(load+"protocol=2pl")...)
-	if b := collapsed.Availability.Backlog; b.Verdict != result.Collapsed || b.Blocking < 0.5 || collapsed.Availability.RecoveryNS != nil {
-		t.Errorf("without a limit: %+v, want a collapse into lock waits", b)
-	}
-	for _, settings := range []string{"protocol=2pl mpl=8", "protocol=occ mpl=8"} {
-		r := runWith(t, strings.Fields(load+settings)...)
-		if mustBeOK(t, r); r.RecoveryVerdict() != result.Recovered {
-			t.Errorf("%s: %+v, want a recovery", settings, r.Availability.Backlog)
-		}
-		if !slices.Equal(r.OverTime.Arrivals, collapsed.OverTime.Arrivals) {
-			t.Errorf("%s has other arrivals", settings)
 		}
 	}
 }

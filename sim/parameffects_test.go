@@ -255,15 +255,19 @@ func (p paramProbe) try(t *testing.T, settings string, cache resultCache) string
 }
 
 // testParams checks that each parameter has an effect in the context of its probe, and that it has one or is reported
-// under the usual settings. The default suite tries a parameter that several owners share under only one of them.
-func testParams(t *testing.T) {
+// under the usual settings. It tries one parameter in n. Except under the build tag long, it tries a parameter that several
+// owners share under only one of them.
+func testParams(t *testing.T, n int) {
 	cache, tried := resultCache{}, map[string]bool{}
-	for _, p := range paramProbes() {
+	for i, p := range paramProbes() {
 		shared := p.Name + p.Default + p.Help
 		if tried[shared] && suite.Choose(t, true, false) {
 			continue
 		}
 		tried[shared] = true
+		if !suite.Samples(t, n, i) {
+			continue
+		}
 		t.Run(p.owner+"."+p.Name, func(t *testing.T) {
 			if got := p.try(t, p.context, cache); got != effective {
 				_, _, err := p.expand(p.context + " " + p.assign(p.Name, p.to))

@@ -16,7 +16,7 @@ func TestMoreNodesDoNotMoveTheLeaders(t *testing.T) {
 		return runOne(t, specOf(t, strings.Fields("protocol=spanner distribution=uniform replication=quorum network=five-regions requests=300 "+settings)...)[0])
 	}
 	five := run("machines=5")
-	for _, nodes := range []string{"7", "10", "15"} {
+	for _, nodes := range firstCases(t, 1, []string{"7", "10", "15"}) {
 		r := run("machines=" + nodes)
 		sameZones := slices.EqualFunc(r.Zones.Placement, five.Zones.Placement, func(a, b result.Placement) bool { return slices.Equal(a.Zones, b.Zones) })
 		if !sameZones || math.Abs(r.Throughput/five.Throughput-1) > 0.05 {
@@ -24,7 +24,7 @@ func TestMoreNodesDoNotMoveTheLeaders(t *testing.T) {
 		}
 	}
 	for _, settings := range []string{"leaders=by-node", "version=0.4.0", "version=0.4.0 leaders=any"} {
-		for _, shard := range run("machines=15 " + settings).Zones.Placement {
+		for _, shard := range run("machines=15 warmup=0s requests=1 " + settings).Zones.Placement {
 			if shard.Zones[0] != "dallas" {
 				t.Errorf("%s: %+v, want the leader in dallas", settings, shard)
 			}

@@ -122,7 +122,7 @@ func failedChecks(t *testing.T, settings string, plant func(*run)) (map[string]b
 	if err != nil {
 		t.Fatal(err)
 	}
-	res, err := Run(t.Context(), runs[0], Options{plantBug: plant})
+	res, err := Run(t.Context(), runs[0], WithShortPilot(Options{plantBug: plant}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,14 +137,17 @@ func failedChecks(t *testing.T, settings string, plant func(*run)) (map[string]b
 }
 
 func TestEveryCheckCanFail(t *testing.T) {
-	planted := map[string]bool{}
+	planted, passes := map[string]bool{}, map[string]bool{}
 	for _, b := range plantedBugs {
 		planted[b.check] = true
 	}
 	for _, b := range plantedBugs {
 		t.Run(b.bug, func(t *testing.T) {
-			if _, sound := failedChecks(t, b.settings, nil); sound.Verdict != reports.VerdictOK {
-				t.Fatalf("without the bug: %s: %s", sound.Verdict, sound.Why)
+			if !passes[b.settings] {
+				if _, sound := failedChecks(t, b.settings, nil); sound.Verdict != reports.VerdictOK {
+					t.Fatalf("without the bug: %s: %s", sound.Verdict, sound.Why)
+				}
+				passes[b.settings] = true
 			}
 			if b.protocol != "" {
 				b.settings += " protocol=" + b.protocol

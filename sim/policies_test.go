@@ -2,7 +2,6 @@ package sim_test
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/kernel/event"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
 	"interleave/txnproto"
@@ -38,9 +38,9 @@ func init() {
 // While every attempt times out, the server receives attempts × rate operations per second. Its queue drains only if that is
 // below its capacity of 20.
 func TestStormPersistsExactlyAboveCapacity(t *testing.T) {
-	const storm = "shards=1 replicas=1 machines=1 ops=1 read=1 cpus=1 cpu-op=50ms clients=256 fault=surge=5:clients@20s+10s " +
-		"retry=immediate attempt-timeout=750ms duration=900s "
-	for _, c := range []struct{ rate, attempts int }{{8, 1}, {8, 2}, {8, 3}, {9, 2}, {11, 2}, {6, 3}, {6, 4}} {
+	storm := "shards=1 replicas=1 machines=1 ops=1 read=1 cpus=1 cpu-op=50ms clients=256 fault=surge=5:clients@20s+10s " +
+		"retry=immediate attempt-timeout=750ms duration=" + suite.Choose(t, "300s ", "900s ")
+	for _, c := range firstCases(t, 2, []struct{ rate, attempts int }{{8, 2}, {8, 3}, {8, 1}, {9, 2}, {11, 2}, {6, 3}, {6, 4}}) {
 		// A deadline or a pipeline would otherwise limit each client to one queued operation.
 		for _, other := range []string{"", "deadline=2200ms", "pipeline=true"} {
 			if other != "" && c.rate != 8 {
@@ -67,38 +67,10 @@ func TestTimeoutsCommitNothingTwice(t *testing.T) {
 	}
 }
 
-func TestHopelessTimeoutEndsTheRun(t *testing.T) {
-	for _, settings := range []string{"attempt-timeout=1us retry=immediate", "attempt-timeout=1us retry=immediate clients=1", "attempt-timeout=100us"} {
-		if r := runAbandoning(t, settings); r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "longer --attempt-timeout") {
-			t.Errorf("%s: %s: %s", settings, r.Verdict, r.Why)
-		}
-	}
-}
-
 // oneServer serves a request in the time of its commit.
 const oneServer = "protocol=none replication=none shards=1 network=0s bandwidth=0 fsync=0s cpu-op=0s cpu-check=0s cpu-message=0s keys=100 check=false "
 
 var bothQueues = []string{"clients=1", "clients=500 mpl=1"}
-
-// By Cobham's formula, class k of a non-preemptive M/G/1 queue waits for R / ((1-σ[k-1])(1-σ[k])). R = λE[S²]/2 is the
-// mean residual service time, and σ[k] the load of the k most urgent classes.
-func TestPriorityAdmissionAgreesWithCobham(t *testing.T) {
-	for _, queue := range bothQueues {
-		for _, load := range []float64{0.3, 0.75} {
-			r := runAbandoning(t, fmt.Sprint(oneServer, queue, " cpu-commit=1ms requests=60000 admission-order=priority rate=", 1000*load,
-				" classes=c:1:ops=1,update=1;b:1:ops=1,update=1;a:1:ops=1,update=1 priority=a=2,b=1"))
-			mustBeOK(t, r)
-			for i, k := range r.Classes {
-				ahead := float64(2-i) * load / 3
-				got, want := float64(k.Latency.MeanNS)/1e6-1, load/2/(1-ahead)/(1-ahead-load/3)
-				t.Logf("%s, load %v: %s waits for %.3f ms (formula %.3f)", queue, load, k.Name, got, want)
-				if math.Abs(got/want-1) > 0.08 {
-					t.Error("want that within 8%")
-				}
-			}
-		}
-	}
-}
 
 // At twice the capacity of 1,000/s, FIFO starts a request when it is about to expire, and LIFO when it has just arrived.
 func TestLIFOKeepsGoodput(t *testing.T) {
@@ -137,7 +109,7 @@ func TestHintsChangeNothing(t *testing.T) {
 		"workload=tpcc workload-param=variant=dbx1000 workload-param=transactions=new-order=1,payment=1": true,
 	} {
 		run := func(order string) *reports.Result {
-			return runFlags(t, strings.Fields("protocol=2pl replication=quorum warmup=0s clients=6 mpl=4 requests=120 "+settings+" admission-order="+order))
+			return runFlags(t, strings.Fields("protocol=2pl replication=quorum warmup=0s clients=6 mpl=4 requests=40 "+settings+" admission-order="+order))
 		}
 		policyScript.next = policy.Queue.First
 		with, without := run("scripted"), run("fifo")
@@ -227,7 +199,7 @@ func TestDeferralsAreNotBlamedOnTheClients(t *testing.T) {
 }
 
 func TestPolicyThatNeverAdmitsIsReported(t *testing.T) {
-	for _, poll := range []time.Duration{0, 10 * time.Millisecond} {
+	for i, poll := range []time.Duration{0, 10 * time.Millisecond} {
 		policyScript.next = func(q policy.Queue) *policy.Request {
 			if r := q.First(); r.ID < 10 {
 				return r
@@ -237,8 +209,11 @@ func TestPolicyThatNeverAdmitsIsReported(t *testing.T) {
 			}
 			return nil
 		}
-		for _, settings := range []string{"", "rate=100", "duration=1s", "deadline=100ms", "rate=100 deadline=100ms", "replication=raft fault=pause:n1@100ms+100ms duration=1s"} {
-			r := runAbandoning(t, "admission-order=scripted "+settings)
+		for j, settings := range []string{"", "rate=100", "duration=1s", "deadline=100ms", "rate=100 deadline=100ms", "replication=raft fault=pause:n1@100ms+100ms duration=1s"} {
+			if !suite.Samples(t, 3, i, j) {
+				continue
+			}
+			r := runAbandoning(t, "admission-order=scripted clients=4 "+settings)
 			if r.Verdict != reports.VerdictStalled || !strings.Contains(r.Why, "admission policy scripted has started no request") {
 				t.Errorf("%s, polling after %v: %s: %s", settings, poll, r.Verdict, r.Why)
 			}

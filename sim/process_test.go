@@ -14,7 +14,7 @@ import (
 func TestConcurrentRuns(t *testing.T) {
 	var runs []spec.Run
 	for _, replication := range []string{"raft", "quorum"} {
-		runs = append(runs, specOf(t, "protocol=2pl,occ", "distribution=uniform", "requests=200", "replication="+replication)...)
+		runs = append(runs, specOf(t, "protocol=2pl,occ", "distribution=uniform", "ops=3", "warmup=0s", "requests=50", "replication="+replication)...)
 	}
 	var alone []string
 	for _, r := range runs {
@@ -24,7 +24,7 @@ func TestConcurrentRuns(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range digests {
 		wg.Go(func() {
-			res, err := sim.Run(context.Background(), runs[i%len(runs)], sim.Options{})
+			res, err := sim.Run(context.Background(), runs[i%len(runs)], sim.WithShortPilot(sim.Options{}))
 			if err != nil {
 				t.Error(err)
 				return

@@ -5,6 +5,7 @@ package sim_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"interleave/reports"
 	"interleave/sim"
@@ -46,10 +47,23 @@ func TestSlowProgressIsNoLivelock(t *testing.T) {
 	}
 }
 
-// By Little's law, 2,000 requests a second that take 6 s each keep 12,000 open, which is above the usual max-open.
-func TestDefaultMaxOpenIsNotTheLimit(t *testing.T) {
-	r := runWith(t, strings.Fields("protocol=occ distribution=uniform keys=1000000 ops=1 read=1 replication=none shards=1 nodes=1 logic=node network=3s rate=2000")...)
-	if mustBeOK(t, r); r.Unstable() || r.TurnedAway > 0 || r.ClientsUsed < 12000 || r.Throughput < 1900 {
-		t.Errorf("%d clients, %d rejected, throughput %v, outcome %v", r.ClientsUsed, r.TurnedAway, r.Throughput, r.Outcome())
+func TestNoProgressIsAVerdict(t *testing.T) {
+	for settings, want := range map[string]reports.Verdict{
+		"protocol=to retry=immediate":                                           reports.VerdictLivelocked,
+		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20": reports.VerdictLivelocked,
+		// The livelock detector normally waits for two consecutive periods in which nearly all attempts abort (see
+		// futileRounds). This run ends before then, but the livelock must still be reported.
+		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset version=0.5.0": reports.VerdictLivelocked,
+		// This run is livelocked although a few requests commit.
+		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked,
+		"protocol=2pl theta=1 param=detect=wait param=detect-after=1m duration=4s warmup=2s": reports.VerdictStalled,
+	} {
+		t.Run(settings, func(t *testing.T) {
+			t.Parallel()
+			r := skewed(t, settings)
+			if r.Verdict != want || r.VirtualNS > int64(20*time.Second) || r.Confidence.Throughput.Known() {
+				t.Errorf("%s after %d ns, want %s without an interval: %s", r.Verdict, r.VirtualNS, want, r.Why)
+			}
+		})
 	}
 }

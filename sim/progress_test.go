@@ -11,27 +11,6 @@ import (
 	"interleave/sim"
 )
 
-func TestNoProgressIsAVerdict(t *testing.T) {
-	for settings, want := range map[string]reports.Verdict{
-		"protocol=to retry=immediate":                                           reports.VerdictLivelocked,
-		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20": reports.VerdictLivelocked,
-		// The livelock detector normally waits for two consecutive periods in which nearly all attempts abort (see
-		// futileRounds). This run ends before then, but the livelock must still be reported.
-		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset version=0.5.0": reports.VerdictLivelocked,
-		// This run is livelocked although a few requests commit.
-		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked,
-		"protocol=2pl theta=1 param=detect=wait param=detect-after=1m duration=4s warmup=2s": reports.VerdictStalled,
-	} {
-		t.Run(settings, func(t *testing.T) {
-			t.Parallel()
-			r := skewed(t, settings)
-			if r.Verdict != want || r.VirtualNS > int64(20*time.Second) || r.Confidence.Throughput.Known() {
-				t.Errorf("%s after %d ns, want %s without an interval: %s", r.Verdict, r.VirtualNS, want, r.Why)
-			}
-		})
-	}
-}
-
 func TestWaitForASlowDetectorIsNoStall(t *testing.T) {
 	r := skewed(t, "protocol=2pl keys=4 ops=2 rmw=1 read=0 clients=4 requests=60 warmup=0s max-virtual-time=100h param=detect=wait param=detect-after=5m")
 	if r.Verdict != reports.VerdictOK || r.VirtualNS < int64(5*time.Minute) {
@@ -62,7 +41,7 @@ func TestThinkTimeAtAShardIsNoStall(t *testing.T) {
 }
 
 func TestRetriesInZeroTimeAreALivelock(t *testing.T) {
-	for _, settings := range []string{"protocol=sqlite retry-discount=1", "protocol=sqlite cpu-op=0s"} {
+	for _, settings := range firstCases(t, 1, []string{"protocol=sqlite retry-discount=1", "protocol=sqlite cpu-op=0s"}) {
 		settings += " logic=node distribution=uniform keys=4 ops=2 clients=4 shards=1 requests=50 warmup=0s "
 		r := runOne(t, specOf(t, strings.Fields(settings+"retry=immediate")...)[0])
 		if r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "retried in zero time") {

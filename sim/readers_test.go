@@ -12,7 +12,7 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 	for _, protocol := range protocols {
 		p, _ := txnproto.ProtocolNamed(protocol)
 		r := runOne(t, specOf(t, "protocol="+protocol, "logic=client", "replication=quorum", "distribution=uniform", "shards=2", "keys=2", "ops=2", "clients=1",
-			"read=0.5", "update=0.5", "requests=400", "warmup=0s")[0])
+			"read=0.5", "update=0.5", "requests=40", "warmup=0s")[0])
 		mustBeOK(t, r)
 		prepares, written := messages(r, "prepare"), messages(r, "ack")
 		if written == 0 {
@@ -30,7 +30,7 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 func TestReadersAreNotVotedOn(t *testing.T) {
 	for _, protocol := range protocols {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "shards=2", "keys=2", "ops=2", "clients=1",
-			"read=1", "update=0", "requests=100", "warmup=0s")[0])
+			"read=1", "update=0", "requests=5", "warmup=0s")[0])
 		mustBeOK(t, r)
 		if n := messages(r, "prepare") + messages(r, "decide"); (n != 0) != (protocol == "bamboo") {
 			t.Errorf("%s: %d messages between shards about commits", protocol, n)

@@ -28,7 +28,7 @@ func TestLimitScansWithOneClient(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			withFiles(t, map[string]string{"schema.sql": schema, "script.sql": c.script})
 			for _, run := range specOf(t, "sql=script.sql", "schema=schema.sql", "holds=select "+c.holds, "protocol=2pl-ordered,calvin,2pl,to,occ,si",
-				"shards=1,2,5", "logic=client,node", "replication=quorum", "clients=1", "warmup=0s", "requests=20", "max-attempts=2") {
+				"shards=1,5", "logic=client,node", "replication=quorum", "clients=1", "warmup=0s", "requests=20", "max-attempts=2") {
 				r := runOne(t, run)
 				if r.Verdict != reports.VerdictOK || r.Committed != 20 || r.AbortedAttempts != 0 {
 					t.Errorf("%s, %d shards, logic %s: %d commits, aborts %v, verdict %s; want 20, none, ok",

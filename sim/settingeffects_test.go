@@ -306,7 +306,7 @@ type resultCache map[string]*reports.Result
 func (c resultCache) result(t *testing.T, run spec.Run) *reports.Result {
 	settings, _ := json.Marshal(run)
 	if c[string(settings)] == nil {
-		r, err := sim.Run(context.Background(), run, sim.Options{})
+		r, err := sim.Run(context.Background(), run, optionsFor(run, sim.Options{}))
 		if err != nil {
 			t.Fatalf("%s: %v", run.Command(), err)
 		}
@@ -416,7 +416,7 @@ func isPunctuation(c rune) bool { return strings.ContainsRune(" ,:;", c) }
 // setting is covered automatically (see derivedProbes). The default suite skips the remaining protocols of a probe once
 // one has shown its effect. The same goes for the parameters of protocols, policies and workloads; see testParams.
 func TestNoSettingIsIgnoredSilently(t *testing.T) {
-	t.Run("parameters", testParams)
+	t.Run("parameters", func(t *testing.T) { testParams(t, 4) })
 	protocols := suite.Choose(t, []string{"2pl", "to", "occ", "calvin", "spanner"}, builtinProtocols())
 	oneEffectSuffices := suite.Choose(t, true, false)
 	outcomes, cache, settings := map[string]int{}, resultCache{}, map[string]bool{}

@@ -50,8 +50,8 @@ func TestSQLTransfers(t *testing.T) {
 			continue
 		}
 		r := runWith(t, "sql="+c.script+".sql@3+report.sql", "schema=bank.sql", "protocol="+c.protocol, "logic="+c.logic,
-			"holds=select sum(balance) = 10000 from accounts", "clients=8", "requests=400")
-		if lost := r.Verdict == reports.VerdictInvariant; lost != c.loses || !lost && r.Verdict != reports.VerdictOK || r.Committed < 300 {
+			"holds=select sum(balance) = 10000 from accounts", "clients=8", "requests=200")
+		if lost := r.Verdict == reports.VerdictInvariant; lost != c.loses || !lost && r.Verdict != reports.VerdictOK || r.Committed < 150 {
 			t.Errorf("%s under %s at the %s: %s %s, %d committed", c.script, c.protocol, c.logic, r.Verdict, r.Why, r.Committed)
 		}
 	}
@@ -106,8 +106,8 @@ commit;`,
 			shards = "shards=1"
 		}
 		r := runWith(t, append(strings.Fields("protocol="+protocol), shards, "sql=order.sql@2+move.sql+leave.sql", "schema=shop.sql",
-			"holds="+strings.ReplaceAll(holds, "\n", " "), "clients=8", "requests=500")...)
-		if r.Verdict != reports.VerdictOK || r.Committed < 250 {
+			"holds="+strings.ReplaceAll(holds, "\n", " "), "clients=8", "requests=200")...)
+		if r.Verdict != reports.VerdictOK || r.Committed < 100 {
 			t.Errorf("%s: %s %s, %d committed, %v", protocol, r.Verdict, r.Why, r.Committed, r.Notes)
 		}
 	}

@@ -30,7 +30,7 @@ func TestSQLStringComparedWithVariable(t *testing.T) {
 			if scans {
 				invariant = "select count(distinct n) = 1 from c where code < '8'"
 			}
-			r := runWith(t, "sql=w.sql", "schema=s.sql", "protocol=innodb", "replication=none", "clients=1", "requests=3", "holds="+invariant)
+			r := runWith(t, "sql=w.sql", "schema=s.sql", "protocol=innodb", "replication=none", "clients=1", "warmup=0s", "requests=3", "holds="+invariant)
 			scanned := false
 			for _, p := range r.AccessPaths {
 				scanned = scanned || p.Table == "c" && p.Method == "sequential scan"
@@ -53,8 +53,8 @@ func TestSQLEnumComparedWithVariable(t *testing.T) {
 		"e = ':k'": false, "indexed = :text": false, "e in (select :text from t)": false,
 	} {
 		withFiles(t, map[string]string{"s.sql": schema, "w.sql": "\\set k 1\nselect '1' as text \\gset\nselect id from t where " + condition + ";"})
-		run := specOf(t, "sql=w.sql", "schema=s.sql", "protocol=innodb", "replication=none", "clients=1", "requests=3")[0]
-		_, err := sim.Run(t.Context(), run, sim.Options{})
+		run := specOf(t, "sql=w.sql", "schema=s.sql", "protocol=innodb", "replication=none", "clients=1", "warmup=0s", "requests=3")[0]
+		_, err := sim.Run(t.Context(), run, sim.WithShortPilot(sim.Options{}))
 		if (err != nil) != refused || refused && !strings.Contains(err.Error(), "with a number is not supported") {
 			t.Errorf("%s: error %v, want refused %v", condition, err, refused)
 		}

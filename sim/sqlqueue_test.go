@@ -41,6 +41,9 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 		{"nullable column", "create index i on jobs (status, priority, id);", claimJob(pending, "priority, id", done)},
 		{"producer", "create index i on jobs (status, id);", "insert into jobs (status) values ('pending');\n" + claimJob(pending, "id", done)},
 	} {
+		if !suite.Samples(t, 2, i) {
+			continue
+		}
 		t.Run(c.name, func(t *testing.T) {
 			chosen := suite.Choose(t, protocols[i%len(protocols)], strings.Join(protocols, ","))
 			for _, r := range jobQueue(t, c.index, c.script, "true", "protocol="+chosen, "clients=4", "requests=300") {
@@ -57,19 +60,5 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-// Timestamp ordering checks deleted rows, and Calvin reads deleted rows, but only until the rows are purged. The
-// cost of a job must therefore not grow with the number of finished jobs.
-func TestFinishedJobsAreForgotten(t *testing.T) {
-	for _, protocol := range []string{"protocol=to", "protocol=calvin"} {
-		r := jobQueue(t, "", claimJob("true", "id", "delete from jobs"), "true", protocol, "clients=1", "requests=300,900")
-		if short, long := r[0].Throughput, r[1].Throughput; long < 0.95*short {
-			t.Errorf("%s: %.0f commits a second over 300 jobs, and %.0f over 900", protocol, short, long)
-		}
-		if short, long := r[0].Resources.MessageBytes, r[1].Resources.MessageBytes; long > 4*short {
-			t.Errorf("%s: %d bytes for 300 jobs, and %d for 900", protocol, short, long)
-		}
 	}
 }

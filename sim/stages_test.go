@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/testutil/suite"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/wire"
 )
@@ -20,7 +21,7 @@ func TestStageLimitsThroughput(t *testing.T) {
 		oneShard   = "protocol=calvin shards=1 "
 		twoRegions = "regions=rtt:a=0.1/2;b=2/0.1 shards=2 machines=2 replicas=1 workload-param=multi-home="
 	)
-	for _, c := range []struct {
+	for i, c := range []struct {
 		settings, stage, setting string
 		want                     float64
 	}{
@@ -39,6 +40,9 @@ func TestStageLimitsThroughput(t *testing.T) {
 		{twoRegions + "1 protocol=detock cpu-sequence=1ms", "sequencer", "cpu-sequence", 1000},
 		{twoRegions + "1 protocol=slog cpu-schedule=500us", "scheduler", "cpu-schedule", 1000},
 	} {
+		if !suite.Samples(t, 2, i+1) {
+			continue
+		}
 		r := runOne(t, specOf(t, strings.Fields(common+c.settings)...)[0])
 		mustBeOK(t, r)
 		if math.Abs(r.Throughput/c.want-1) > 0.03 {

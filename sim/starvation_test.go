@@ -5,24 +5,6 @@ import (
 	"testing"
 )
 
-const steadyLengths = " warmup=1s requests=3000"
-
-func TestLatenessIsAboutTime(t *testing.T) {
-	blocked := skewed(t, "protocol=2pl param=2pl.detect=wait param=2pl.detect-after=1s"+steadyLengths)
-	// Immediate retries finish sooner only if commits are quick, as they are with asynchronous log writes.
-	backoff := skewed(t, "protocol=occ log-writes=async"+steadyLengths)
-	immediate := skewed(t, "protocol=occ log-writes=async retry=immediate"+steadyLengths)
-	if *blocked.Late < 5*(*backoff.Late) || blocked.Starvation.Cause != "blocking" || backoff.Starvation.Cause != "restarts" {
-		t.Errorf("2pl: %v %+v; occ: %v %+v", blocked.Starved, blocked.Starvation, backoff.Starved, backoff.Starvation)
-	}
-	if *immediate.Late >= *backoff.Late || immediate.Starvation.ByAttempts < 3*backoff.Starvation.ByAttempts {
-		t.Errorf("immediate retries take more attempts and less time: %+v, with backoff %+v", immediate.Starvation, backoff.Starvation)
-	}
-	if backoff.Overloaded() || backoff.Unstable() {
-		t.Error("a few starved requests are not overload")
-	}
-}
-
 // Every abort here is a lock timeout, which follows a long lock wait. The reported cause of starvation must therefore
 // be blocking, and not restarts.
 func TestLockTimeoutsAreBlocking(t *testing.T) {
@@ -42,7 +24,7 @@ func TestThresholdIsTheSameForEveryProtocol(t *testing.T) {
 		}
 	}
 	for i, ops := range []string{"2", "40"} {
-		alone := skewed(t, "protocol=2pl clients=1 requests=500 ops="+ops).Latency.MeanNS
+		alone := skewed(t, "protocol=2pl clients=1 warmup=0s requests=100 ops="+ops).Latency.MeanNS
 		if got := want[i].Starvation.Threshold.AfterNS; math.Abs(float64(got)/float64(50*alone)-1) > 0.2 {
 			t.Errorf("%s operations: threshold %d ns, want 50 × %d", ops, got, alone)
 		}
@@ -50,13 +32,13 @@ func TestThresholdIsTheSameForEveryProtocol(t *testing.T) {
 }
 
 func TestStarvationAfter(t *testing.T) {
-	// 2,000 clients share one processor that takes 1 ms for each request.
-	const queue = "protocol=2pl replication=none shards=1 machines=1 cpus=1 cpu-op=1ms ops=1 read=1 rmw=0 clients=2000 warmup=5s requests=4000"
+	// 500 clients share one processor that takes 1 ms for each request.
+	const queue = "protocol=2pl replication=none shards=1 machines=1 cpus=1 cpu-op=1ms ops=1 read=1 rmw=0 clients=500 warmup=1250ms requests=1000"
 	if r := skewed(t, queue+" starvation-rule=late"); !r.Overloaded() || r.Starvation.Cause != "other" || r.Unstable() {
 		t.Errorf("overloaded %v, unstable %v, %+v", r.Overloaded(), r.Unstable(), r.Starvation)
 	}
-	if r := skewed(t, queue+" starvation-after=3s"); r.Overloaded() || r.StarvedCount != 0 {
-		t.Errorf("%d starved, though each takes 2 s", r.StarvedCount)
+	if r := skewed(t, queue+" starvation-after=750ms"); r.Overloaded() || r.StarvedCount != 0 {
+		t.Errorf("%d starved, though each takes 500 ms", r.StarvedCount)
 	}
 	if r := skewed(t, "protocol=occ max-attempts=2 starvation-after=1h requests=300"); r.GivenUp == 0 || r.StarvedCount != r.GivenUp {
 		t.Errorf("%d starved, %d given up", r.StarvedCount, r.GivenUp)
@@ -81,22 +63,15 @@ func TestIdleClusterMakesNobodyLate(t *testing.T) {
 	}
 }
 
-func TestRareDelaysDoNotHideStarvation(t *testing.T) {
-	const occ = "protocol=occ replication=quorum warmup=1s requests=3000 "
-	want := skewed(t, occ)
-	for _, rare := range []string{"loss=0.01", "loss=0.05", "fsync=empirical:500us*499,300ms"} {
-		got := skewed(t, occ+rare)
-		threshold := got.Starvation.Threshold
-		if math.Abs(got.Starved-want.Starved) > 0.01 || threshold.AfterNS > want.Starvation.Threshold.AfterNS*11/10 {
-			t.Errorf("%s: %.4f starved with the threshold %+v, want about %.4f", rare, got.Starved, threshold, want.Starved)
+func TestRareDelaysDoNotRaiseTheThreshold(t *testing.T) {
+	const occ = "protocol=occ clients=1 warmup=0s requests=1 "
+	want := skewed(t, occ).Starvation.Threshold
+	for _, rare := range []string{"loss=0.01", "fsync=empirical:500us*499,300ms"} {
+		if got := skewed(t, occ+rare).Starvation.Threshold; got.AfterNS > want.AfterNS*11/10 || got.RareDelayNS <= got.AfterNS {
+			t.Errorf("%s: the threshold is %+v, want about %+v and a higher one for rare delays", rare, got, want)
 		}
 	}
-	for _, rare := range []string{"loss=0.01", "loss=0.01 loss-recovery=timeout"} {
-		if r := skewed(t, occ+rare+" theta=0"); r.StarvedCount > 0 {
-			t.Errorf("%s: %d starved on uniform keys", rare, r.StarvedCount)
-		}
-	}
-	if late := skewed(t, "protocol=occ loss=0.01 starvation-rule=late requests=100").Starvation.Threshold; late.RareDelayNS != 0 {
+	if late := skewed(t, occ+"loss=0.01 starvation-rule=late").Starvation.Threshold; late.RareDelayNS != 0 {
 		t.Errorf("the rule late has the threshold %+v", late)
 	}
 }

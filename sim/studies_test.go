@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"interleave/sim/spec"
@@ -27,6 +28,9 @@ func TestStudiesFixRunLength(t *testing.T) {
 		}
 		if !warmup.Match(text) || !length.Match(text) {
 			t.Errorf("%s: want warmup, and requests or duration", file)
+		}
+		if !strings.Contains(file, "published") { // TestExperimentsAreValid in package spec expands the others
+			continue
 		}
 		s := spec.New()
 		if err := s.Load(file, text); err != nil {

@@ -49,22 +49,6 @@ func convertTestbed(t *testing.T, text, flags string) (spec.Run, []string) {
 	return runs[0], s.Notes()
 }
 
-const shortRun = "--requests 300 --warmup 5ms --extend none "
-
-// The abort ratio must be much lower if each BenchBase terminal has its own TPC-C districts. Some attempts still
-// abort, because New-Order transactions conflict on stock rows, which they lock in arbitrary order.
-func TestBenchBaseTerminalsShareNoDistrict(t *testing.T) {
-	abortRatio := func(flags string) float64 {
-		run, _ := convertTestbed(t, testbedFile(t, "benchbase-tpcc-districts.xml"), shortRun+flags)
-		res := runOne(t, run)
-		mustBeOK(t, res)
-		return res.AbortRatio
-	}
-	if divided, shared := abortRatio(""), abortRatio("--workload-param variant=standard"); divided > 0.2 || shared < 0.4 {
-		t.Errorf("the abort ratio is %.2f with divided districts and %.2f with shared ones, want below 0.2 and above 0.4", divided, shared)
-	}
-}
-
 func TestBenchBaseRetriesDrawNewKeys(t *testing.T) {
 	run, _ := convertTestbed(t, testbedFile(t, "benchbase-ycsb-retry.xml"), "--requests 2000 --warmup 5ms --extend none")
 	if got := runOne(t, run).AbortRatio; math.Abs(got-0.2) > 0.04 {

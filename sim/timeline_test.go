@@ -63,17 +63,17 @@ func (e *checkingKeeper) Keep(a *timeline.Attempt) {
 
 // Recording a timeline does not change the run, and the timeline agrees with the result's counts.
 func TestTimelineChangesNothing(t *testing.T) {
-	quick := []string{"2pl", "occ", "calvin"}
-	for _, protocol := range suite.Choose(t, quick, append(quick, "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ-forward")) {
+	quick := []string{"2pl", "calvin"}
+	for _, protocol := range suite.Choose(t, quick, append(quick, "occ", "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ-forward")) {
 		for _, replication := range []string{"quorum", "raft"} {
-			if replication == "raft" && protocol != "2pl" {
+			if replication == "raft" && (protocol != "2pl" || suite.Choose(t, true, false)) {
 				continue // the timeline does not depend on the replication layer, so one protocol on raft is enough
 			}
 			t.Run(protocol+"/"+replication, func(t *testing.T) {
 				run := specOf(t, "protocol="+protocol, "logic=client", "replication="+replication, "distribution=zipfian", "keys=300", "requests=500", "warmup=0s")[0]
 				plain := runOne(t, run)
 				kept := &checkingKeeper{t: t, until: event.Time(plain.WindowNS), attempts: map[txnproto.ClientID][]timeline.Attempt{}}
-				recorded, err := sim.Run(context.Background(), run, sim.Options{Timeline: timeline.New(kept)})
+				recorded, err := sim.Run(context.Background(), run, optionsFor(run, sim.Options{Timeline: timeline.New(kept)}))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -136,7 +136,7 @@ func TestStretchEndsTheRun(t *testing.T) {
 // timeline.Life draws the attempts of one request as a picture and as text. In the picture, time must only move
 // forward, and the keys must be the same as in the text.
 func TestLifeAsPictureAndText(t *testing.T) {
-	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=2000")[0]
+	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=300")[0]
 	worst := &timeline.Worst{From: run.Warmup}
 	life := &timeline.Life{}
 	for _, k := range []timeline.Keeper{worst, life} {

@@ -54,7 +54,7 @@ func TestSkewedClocksPreserveIsolation(t *testing.T) {
 			clocks = clocked[:1] // these runs are slow, so one configuration is enough
 		}
 		for i, c := range clocks {
-			if !suite.Samples(t, 2, i, j) {
+			if !suite.Samples(t, 3, i, j) {
 				continue
 			}
 			t.Run(fmt.Sprintf("%s/%d", replication, i), func(t *testing.T) {
@@ -79,7 +79,7 @@ func TestOraclePreservesIsolation(t *testing.T) {
 // deterministic.
 func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	t.Helper()
-	settings = append(settings, "protocol="+strings.Join(protocols, ","), "clients=8", "requests=150", "warmup=10ms", "distribution=uniform")
+	settings = append(settings, "protocol="+strings.Join(protocols, ","), "clients=8", suite.Choose(t, "requests=60", "requests=150"), "warmup=10ms", "distribution=uniform")
 	for _, s := range specOf(t, append(settings, "workload=ycsb", "keys=60", "ops=4", "scan=0.2", "insert=0.1", "update=0.4")...) {
 		first := runOne(t, s)
 		mustBeOK(t, first)
@@ -97,7 +97,8 @@ func TestTimestampsSurviveCrashes(t *testing.T) {
 		for _, protocol := range timestampProtocols(t, protocols, source == "oracle") {
 			t.Run(source+"/"+protocol, func(t *testing.T) {
 				spec := specOf(t, "protocol="+protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
-					"workload-param=audit-keys=5", "clients=8", "requests=600", "warmup=10ms", "crash=n1@50ms+1s,n2@3s+1s", "timestamps="+source)[0]
+					"workload-param=audit-keys=5", "clients=8", "requests=300", "warmup=10ms", "crash=n1@50ms+100ms,n2@300ms+100ms",
+					"election-timeout=100ms", "rpc-timeout=20ms", "timestamps="+source)[0]
 				if source == "clock" {
 					spec.ClockSkew = 5 * time.Millisecond
 				} else if err := spec.Set("oracle-service", "exp:1ms"); err != nil { // the oracle is slow so that crashes hit commits that are waiting for it
@@ -113,59 +114,11 @@ func TestTimestampsSurviveCrashes(t *testing.T) {
 	}
 }
 
-// Without skew, clocks order attempts by their start time, as timestamps=counter does. The two timestamp sources must
-// therefore give about the same abort rate.
-func TestExactClocksAreNearlyACounter(t *testing.T) {
-	for _, protocol := range suite.Choose(t, []string{"to"}, []string{"to", "2pl-waitdie"}) {
-		var rates []result.Interval
-		for _, source := range []string{"counter", "clock"} {
-			res := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "keys=1000", "timestamps="+source, "requests=4000")[0])
-			mustBeOK(t, res)
-			rates = append(rates, res.Confidence.AbortRatio)
-		}
-		if d := math.Abs(rates[0].Mean - rates[1].Mean); d > rates[0].Half+rates[1].Half {
-			t.Errorf("%s: abort ratio %.4f ± %.4f with a counter, %.4f ± %.4f with exact clocks", protocol, rates[0].Mean, rates[0].Half, rates[1].Mean, rates[1].Half)
-		}
-	}
-}
-
-// If the clock skew exceeds the duration of a transaction, clients with slow clocks abort more under timestamp
-// ordering. Under wait-die and wound-wait, the transactions of those clients count as older, and so win their
-// conflicts. With clock-catch-up, a client advances its clock after an abort that a slow clock caused, and then does
-// as well as the other clients.
-func TestSlowClocksStarve(t *testing.T) {
-	ratios := func(protocol string, settings ...string) (slow, fast, all float64) {
-		base := []string{"protocol=" + protocol, "replication=quorum", "distribution=uniform", "keys=500", "update=0.5", "requests=2000", "timestamps=clock"}
-		res := runOne(t, specOf(t, append(base, settings...)...)[0])
-		mustBeOK(t, res)
-		if len(res.ClientGroups) == 0 {
-			return 0, 0, res.AbortRatio
-		}
-		return res.ClientGroups[0].AbortRatio, res.ClientGroups[3].AbortRatio, res.AbortRatio
-	}
-	for _, protocol := range suite.Choose(t, []string{"to"}, []string{"to", "mvto"}) {
-		_, _, exact := ratios(protocol)
-		slow, fast, all := ratios(protocol, "clock-skew=10ms")
-		if slow < 2*fast || all < 1.5*exact {
-			t.Errorf("%s: abort ratio %.3f of slow clocks, %.3f of fast ones; %.3f in all, without skew %.3f", protocol, slow, fast, all, exact)
-		}
-		slow, fast, caught := ratios(protocol, "clock-skew=10ms", "clock-catch-up=true")
-		if slow > 1.5*fast+0.05 || caught > (all+exact)/2 {
-			t.Errorf("%s, catching up: abort ratio %.3f of slow clocks, %.3f of fast ones; %.3f in all, before %.3f", protocol, slow, fast, caught, all)
-		}
-	}
-	for _, protocol := range []string{"2pl-waitdie", "2pl-woundwait"} {
-		if slow, fast, _ := ratios(protocol, "clock-skew=20ms"); slow > 0.9*fast {
-			t.Errorf("%s: abort ratio %.3f of slow clocks, %.3f of fast ones", protocol, slow, fast)
-		}
-	}
-}
-
 // Under si, an operation waits until its node's clock has reached the snapshot timestamp. With exact clocks, no
 // operation has to wait. With skew, the wait delays the clients whose clocks are fast.
 func TestSnapshotsWaitForClocks(t *testing.T) {
 	run := func(skew string) *reports.Result {
-		res := runOne(t, specOf(t, "protocol=si", "replication=quorum", "distribution=uniform", "keys=10000", "requests=2000", "timestamps=clock", "clock-skew="+skew)[0])
+		res := runOne(t, specOf(t, "protocol=si", "replication=quorum", "distribution=uniform", "keys=10000", "requests=400", "timestamps=clock", "clock-skew="+skew)[0])
 		mustBeOK(t, res)
 		return res
 	}

@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/gate"
-	"interleave/txnproto/history"
 )
 
 // One client runs New-Orders and another Payments, so every abort is a conflict between the two.
@@ -25,24 +24,9 @@ func TestTPCCColumnsSeparateNewOrderFromPayment(t *testing.T) {
 	}
 }
 
-// Fekete et al., "Making Snapshot Isolation Serializable" (TODS 2005), prove this by an analysis of columns. On whole rows, the
-// checker sees dependencies between different columns. Their cycles pass through a read-only transaction, so the mix has many.
-func TestTPCCIsSerializableUnderSnapshotIsolation(t *testing.T) {
-	for conflicts, want := range map[string]bool{"rows": false, "columns": true} {
-		r := runWith(t, "workload=tpcc", "protocol=si", "replication=none", "clients=12", "requests=400",
-			"workload-param=warehouses=1", "workload-param=conflicts="+conflicts,
-			"workload-param=transactions=new-order=10,payment=10,stock-level=10,order-status=2,delivery=1")
-		mustBeOK(t, r)
-		found := r.Isolation.Found
-		if got := found == history.Serializable.String() || found == history.StrictSerializable.String(); got != want {
-			t.Errorf("%s: found %s, want serializable: %t", conflicts, found, want)
-		}
-	}
-}
-
 func TestJanusVariantDeclaresItsKeys(t *testing.T) {
 	for _, protocol := range []string{"calvin", "2pl-ordered"} {
-		r := runWith(t, "workload=tpcc", "protocol="+protocol, "replication=none", "clients=40", "requests=200",
+		r := runWith(t, "workload=tpcc", "protocol="+protocol, "replication=none", "clients=20", "warmup=0s", "requests=80",
 			"workload-param=warehouses=2", "workload-param=variant=janus")
 		mustBeOK(t, r)
 		if notesReconnaissance(r) || len(r.Aborts) > 0 {

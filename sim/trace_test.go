@@ -34,7 +34,7 @@ func (e *traceEvent) end() int64 { return e.ns() + int64(math.Round(*e.Lasts*100
 // The slices (events with a duration) of a thread are nested or disjoint. Both ends of each flow arrow lie in a
 // slice.
 func TestTraceIsWellFormed(t *testing.T) {
-	for _, protocol := range []string{"2pl", "2pl-ordered", "occ-forward", "tictoc", "calvin"} {
+	for _, protocol := range firstCases(t, 2, []string{"2pl", "calvin", "2pl-ordered", "occ-forward", "tictoc"}) {
 		t.Run(protocol, func(t *testing.T) {
 			run := specOf(t, "protocol="+protocol, "replication=quorum", "distribution=zipfian", "keys=200", "update=0.3", "scan=0.05", "clients=8", "requests=120", "extend=none", "warmup=0s")[0]
 			if protocol == "2pl" {
@@ -42,7 +42,7 @@ func TestTraceIsWellFormed(t *testing.T) {
 			}
 			var file bytes.Buffer
 			trace := timeline.NewTrace(&file)
-			result, err := sim.Run(context.Background(), run, sim.Options{Timeline: timeline.New(trace)})
+			result, err := sim.Run(context.Background(), run, optionsFor(run, sim.Options{Timeline: timeline.New(trace)}))
 			if err != nil {
 				t.Fatal(err)
 			}

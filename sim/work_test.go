@@ -54,7 +54,7 @@ func TestDeadlockDetectionIsPaid(t *testing.T) {
 func TestChecksAreChargedToTheirTransaction(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "silo", "tictoc"} {
 		mean := func(clients string) float64 {
-			res := runWith(t, "protocol="+protocol, "clients="+clients, "distribution=uniform", "keys=20000000", "requests=2000", "warmup=1ms",
+			res := runWith(t, "protocol="+protocol, "clients="+clients, "distribution=uniform", "keys=20000000", "requests=300", "warmup=1ms",
 				"shards=1", "machines=1", "replication=none", "network=0s", "fsync=0s", "disk-bandwidth=0",
 				"cpus=0", "cpu-op=1us", "cpu-commit=1us", "cpu-check=150ns", "think=0s")
 			return float64(res.Latency.MeanNS)

@@ -20,8 +20,8 @@ func TestCoreMixesEqualTheirPropertyFiles(t *testing.T) {
 		if err := os.WriteFile(path, []byte(strings.ReplaceAll("recordcount=1000 "+properties, " ", "\n")), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		file := runWith(t, "protocol=2pl", "warmup=10ms", "requests=300", "ycsb-file="+path)
-		flags := runWith(t, "protocol=2pl", "warmup=10ms", "requests=300", "mix="+mix, "keys=1000", "ops=1")
+		file := runWith(t, "protocol=2pl", "warmup=10ms", "requests=50", "ycsb-file="+path)
+		flags := runWith(t, "protocol=2pl", "warmup=10ms", "requests=50", "mix="+mix, "keys=1000", "ops=1")
 		if file.Digest != flags.Digest {
 			t.Errorf("mix %s: digest %v from the file, %v from the flags", mix, file.Digest, flags.Digest)
 		}

@@ -64,7 +64,8 @@ func TestParametersThatDisableEachOtherAreNotBothDropped(t *testing.T) {
 	}
 }
 
-func TestExperimentsGiveNoIdleParameter(t *testing.T) {
+// No experiment gives a parameter without effect. Its examples are valid, although its duration and time limit are replaced.
+func TestExperimentsAreValid(t *testing.T) {
 	for _, name := range Experiments() {
 		s := New()
 		if err := s.Load(name, Experiment(name)); err != nil {
@@ -72,7 +73,10 @@ func TestExperimentsGiveNoIdleParameter(t *testing.T) {
 		}
 		runs, err := s.Expand()
 		if notes := (usage{s.given, runs}).paramNotes(); err != nil || notes != nil {
-			t.Errorf("%s: %v, %q", name, err, notes)
+			t.Fatalf("%s: %v, %q", name, err, notes)
+		}
+		if err := Examples(runs[:1])[0].Validate(); err != nil {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

@@ -1,3 +1,5 @@
+//go:build slow
+
 package sim_test
 
 import (

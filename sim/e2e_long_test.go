@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package sim_test
 
@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"interleave/reports"
-	_ "interleave/txnproto/broken"
 )
 
 // Under mvto with 200 clients, transactions repeatedly abort on the same rows, and only a few commit. The
