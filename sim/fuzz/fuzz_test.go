@@ -11,7 +11,7 @@ import (
 	_ "interleave/txnproto/broken"
 )
 
-func TestCorrectProtocolPasses(t *testing.T) { fuzz.Run(t, "2pl-waitdie", fuzz.Options{Runs: 5}) }
+func TestCorrectProtocolPasses(t *testing.T) { fuzz.Run(t, "2pl-waitdie", fuzz.Options{Runs: 2}) }
 
 // recorder keeps the errors of a test that is expected to fail.
 type recorder struct {

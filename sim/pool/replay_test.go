@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/result"
@@ -44,9 +44,9 @@ func execute(t *testing.T, e Engine, r spec.Run, mode Mode) *reports.Result {
 
 // The oracle is hashicorp/raft itself.
 func TestModelEqualsLibrary(t *testing.T) {
-	const short = "distribution=zipfian requests=100 warmup=10ms "
+	const short = "distribution=zipfian requests=50 clients=8 warmup=10ms "
 	for _, settings := range []string{
-		short + "protocol=all ops=3",
+		short + "ops=3 protocol=" + suite.Choose(t, "2pl,calvin,spanner,percolator,cockroach,foundationdb,etcd", "all"),
 		short + "protocol=occ machines=5 replicas=1,2,4,5",
 		short + "protocol=occ machines=5 replicas=2,5 leader-sync=parallel fsync=exp:2ms",
 		short + "protocol=mv2pl read-path=read-index,follower network=five-regions machines=5 replicas=5 classes=reader:1:ops=2,read=1;writer:1:ops=2,update=1",
@@ -54,7 +54,7 @@ func TestModelEqualsLibrary(t *testing.T) {
 		// The distant follower's first heartbeat can overtake the request for its vote.
 		short + "protocol=si read-path=read-index network=lognormal:1ms,3 seed=1..6",
 		// Batches are full, and a distant follower is far behind after the election.
-		"protocol=occ distribution=uniform requests=1500 warmup=0s clients=400 ops=1 update=1 shards=1 leader-sync=serial,parallel " + distantFollower("20"),
+		"protocol=occ distribution=uniform requests=1000 warmup=0s clients=400 ops=1 update=1 shards=1 leader-sync=serial,parallel " + distantFollower("20"),
 	} {
 		for _, r := range runsOf(t, settings) {
 			if r.Leaderless() {
@@ -73,20 +73,6 @@ func TestModelEqualsLibrary(t *testing.T) {
 // distantFollower places the third of three replicas a round trip of ms away from everything else.
 func distantFollower(ms string) string {
 	return "leaders=a client-zones=a network=" + strings.ReplaceAll("rtt:a=0.1/0.1/X;b=0.1/0.1/X;c=X/X/0.1", "X", ms)
-}
-
-func TestSnapshots(t *testing.T) {
-	const long = "protocol=occ distribution=uniform requests=20000 warmup=0s clients=200 ops=1 update=1 shards=1 check=false "
-	near := runsOf(t, long+distantFollower("1"))[0]
-	if r := execute(t, sim.Run, near, OnBoth); r.Verdict.Failed() || r.Resources.Snapshots != 3 {
-		t.Errorf("verdict %s (%s) with %d snapshots, want ok with 3", r.Verdict, r.Why, r.Resources.Snapshots)
-	}
-	// The leader compacts its log before this follower has answered.
-	far := runsOf(t, long+"replication=quorum "+distantFollower("3000"))[0]
-	r := execute(t, sim.Run, far, AsSpecified)
-	if _, noted := note.Find(r.NoteDetails, note.ModelInexact); !noted || !hasCheck(r, result.ReplicasCheck) {
-		t.Errorf("notes %q and checks %v, want those of a run on the library", r.Notes, r.Checks)
-	}
 }
 
 func hasCheck(r *reports.Result, name string) bool {

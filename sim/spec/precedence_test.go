@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/internal/testutil/suite"
 )
 
 // settings is a sample of valid specs: every workload, mix and distribution, sweeps, open loops and
@@ -192,7 +194,7 @@ func TestSettingsWithoutEffect(t *testing.T) {
 
 // Giving one setting its default explicitly does not change the default of another.
 func TestDefaultsAreIndependent(t *testing.T) {
-	for _, w := range workloadNames() {
+	for i, w := range workloadNames() {
 		s := New()
 		if err := setAll(s, "protocol=2pl workload="+w, fromCaller); err != nil {
 			t.Fatal(err)
@@ -201,7 +203,10 @@ func TestDefaultsAreIndependent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, f := range Fields() {
+		for j, f := range Fields() {
+			if !suite.Samples(t, 4, i, j) {
+				continue
+			}
 			values := f.valuesOf(runs)
 			if len(values) == 0 || f.Kind == KindMap {
 				continue

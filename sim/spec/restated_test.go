@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 const detectingHeader = `#define WORKLOAD YCSB
@@ -35,7 +37,7 @@ func restatements(s *Spec, r *Run) (flags []string) {
 }
 
 func TestRestatingAConvertedValueKeepsTheRun(t *testing.T) {
-	for _, c := range []struct{ name, text, flags string }{
+	for i, c := range []struct{ name, text, flags string }{
 		{"DBx1000", detectingHeader, ""},
 		{"scans and classes", detectingHeader + "#define WRITE_PERC 0.3\n#define LONG_TXN_RATIO 0.1\n", ""},
 		{"TPC-C", detectingHeader + "#define PERC_PAYMENT 0.5\n", "workload=tpcc clients=4"},
@@ -51,8 +53,10 @@ func TestRestatingAConvertedValueKeepsTheRun(t *testing.T) {
 			}
 		}
 		all := slices.DeleteFunc(restatements(s, &want[0]), func(flag string) bool { return slices.Contains(base, flag) })
-		for _, flag := range all {
-			check(flag)
+		for j, flag := range all {
+			if suite.Samples(t, 6, i, j) {
+				check(flag)
+			}
 		}
 		check(all...)
 	}

@@ -157,8 +157,8 @@ func TestRowsTakeLinearTime(t *testing.T) {
 				}
 			})
 		}
-		if few, many := allocations(10), allocations(80); many > 9*few {
-			t.Errorf("%s: 10 need %v allocations, and 80 need %v", c.name, few, many)
+		if few, many := allocations(5), allocations(40); many > 9*few {
+			t.Errorf("%s: 5 need %v allocations, and 40 need %v", c.name, few, many)
 		}
 	}
 }

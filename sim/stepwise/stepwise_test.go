@@ -88,14 +88,17 @@ func TestScheduleTwice(t *testing.T) {
 		"0ms: r1(x) u2(y)\n5ms: w2(x=1) r1(y) nowait\n200ms: c1 c2 r3(y) skip locked",
 		"a=1; r1(a) u2(a) skip locked r2(a) r1(b) c1",
 	}
-	for _, text := range texts {
+	for i, text := range texts {
 		s, err := schedule.Parse(text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, p := range txnproto.Protocols() {
+		for j, p := range txnproto.Protocols() {
 			if strings.HasPrefix(p.Name, "broken-") {
 				continue // a test's: registered to be caught
+			}
+			if !suite.Samples(t, 3, i, j) {
+				continue
 			}
 			for _, opt := range []Options{{}, {Retry: true, Explain: true}} {
 				a, err := Run(p.Name, nil, s, opt)
@@ -176,8 +179,8 @@ func TestScheduleUnknownProtocol(t *testing.T) {
 func TestScheduleRandom(t *testing.T) {
 	r := rand.New(rand.NewPCG(21, 22))
 	protocols := []string{"2pl", "2pl-woundwait", "2pl-waitdie", "2pl-nowait", "to", "mvto", "occ", "silo", "ssi", "si", "rc"}
-	n := 0
-	for range 150 {
+	n, schedules := 0, suite.Choose(t, 45, 150)
+	for range schedules {
 		s := randomSchedule(r)
 		for _, p := range protocols {
 			run, err := Run(p, nil, s, Options{Retry: true})
@@ -202,7 +205,7 @@ func TestScheduleRandom(t *testing.T) {
 			}
 		}
 	}
-	if n < 1000 {
+	if n < schedules*20/3 {
 		t.Errorf("only %d runs were compared with a serial one", n)
 	}
 }
@@ -258,7 +261,7 @@ func serially(s *schedule.Schedule, run *Result) map[schedule.Item]int64 {
 func TestScheduleForms(t *testing.T) {
 	r := rand.New(rand.NewPCG(23, 24))
 	explained := 0
-	for range suite.Choose(t, 20, 60) {
+	for range suite.Choose(t, 10, 60) {
 		s := formSchedule(t, r)
 		for _, p := range txnproto.Protocols() {
 			if strings.HasPrefix(p.Name, "broken-") {

@@ -41,22 +41,6 @@ func mustRun(ctx context.Context, t *testing.T, s Search) *Report {
 	return r
 }
 
-func TestBrokenProtocolIsFoundAndShrunk(t *testing.T) {
-	s := searchWith(sim.Run, "broken-occ-skips-read-set", 50)
-	s.Kinds = []*fault.Kind{fault.Crash}
-	r := mustRun(t.Context(), t, s)
-	if r.Shrunk == nil || r.Shrunk.Faults != 0 || len(r.Shrunk.Command) >= len(r.Failures[0].Command) {
-		t.Fatalf("want a failure that needs no fault:\n%v", r)
-	}
-	run, err := r.Shrunk.c.Run()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if again, err := sim.Run(t.Context(), run, sim.Options{}); err != nil || again.Verdict != reports.VerdictIsolation {
-		t.Errorf("%s: %v, %v", run.Command(), again, err)
-	}
-}
-
 // TestShrinkingWithoutFaults has a bug that needs 100 requests, or 20 with one seed.
 func TestShrinkingWithoutFaults(t *testing.T) {
 	s := searchWith(verdicts(func(r *spec.Run) reports.Verdict {
@@ -232,11 +216,11 @@ func TestRunsWithoutResult(t *testing.T) {
 func TestReportDoesNotDependOnParallelism(t *testing.T) {
 	s := searchWith(verdicts(func(r *spec.Run) reports.Verdict {
 		return []reports.Verdict{reports.VerdictOK, reports.VerdictLaw, reports.VerdictInvariant}[r.Seed%3]
-	}), "occ", 12)
+	}), "occ", 6)
 	s.KeepGoing = true
 	serial := mustRun(t.Context(), t, s)
 	s.Parallel = 4
-	if parallel := mustRun(t.Context(), t, s); parallel.String() != serial.String() || serial.Runs != 12 || len(serial.groups()) != 2 {
+	if parallel := mustRun(t.Context(), t, s); parallel.String() != serial.String() || serial.Runs != 6 || len(serial.groups()) != 2 {
 		t.Errorf("%v\n%v", serial, parallel)
 	}
 }

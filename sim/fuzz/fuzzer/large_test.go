@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -11,7 +12,10 @@ import (
 
 // A setting that is refused is left out, which must not make a case trivial.
 func TestLargeCasesFitEveryProtocol(t *testing.T) {
-	for _, p := range txnproto.Protocols() {
+	for i, p := range txnproto.Protocols() {
+		if !suite.Samples(t, 4, i) {
+			continue
+		}
 		space := Space{Seed: 1, Protocols: []string{p.Name}, Large: 10_000}
 		requests := 0
 		for n := 1; n <= space.LargeCases(); n++ {

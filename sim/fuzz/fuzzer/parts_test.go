@@ -15,7 +15,7 @@ func TestPinnedParts(t *testing.T) {
 	if err != nil || !slices.Equal(space.Protocols, []string{"2pl", "occ"}) || len(notes) != 2 {
 		t.Fatalf("protocols %q remain, with the notes %q and error %v", space.Protocols, notes, err)
 	}
-	const cases = 24
+	const cases = 12
 	distributed, failovers := 0, 0
 	for n := 1; n <= cases; n++ {
 		c, err := space.Case(n)

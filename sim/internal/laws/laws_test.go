@@ -16,7 +16,7 @@ import (
 
 var (
 	seed  = flag.Uint64("seed", 1, "seed of the cases")
-	cases = flag.Int("cases", 0, "number of cases (default 12, or 300 in the slow suite)")
+	cases = flag.Int("cases", 0, "number of cases (default 6, or 300 under the build tag long)")
 )
 
 type law struct {
@@ -61,7 +61,7 @@ func TestLaws(t *testing.T) {
 			t.Fatalf("the law applies to none of %d settings", draws)
 		})
 	}
-	for n := 1; n <= cmp.Or(*cases, suite.Choose(t, 12, 300)); n++ {
+	for n := 1; n <= cmp.Or(*cases, suite.Choose(t, 6, 300)); n++ {
 		run(laws[(n-1)%len(laws)], n)
 		if n%len(laws) == 0 { // This law simulates nothing, so it takes no case from the others.
 			run(law{"company", anyCompany}, n)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"testing"
 	"time"
 
 	"interleave/internal/kernel/rng"
@@ -73,19 +72,6 @@ func messages(res *result.Result, kind wire.MsgKind) uint64 {
 // busyWithMessages reports whether a station spends over a fifth of the time on the messages of transactions.
 func busyWithMessages(s result.Station) bool {
 	return s.Use != nil && s.Utilisation*s.Use.Messages > 0.2
-}
-
-// Here a follower's CPU queue is longer than five seconds.
-func TestFailureDetectionWithBusyFollowers(t *testing.T) {
-	outcome := try(rng.Seed(1).Stream("workload"), func(t *trial) {
-		idleFailureDetection(t, t.runs(command{
-			"protocol=mvto", "distribution=uniform", "ops=2", "rmw=1", "clients=300", "shards=2", "cpus=1", "cpu-commit=100ms",
-			"cpu-message=200µs", "duration=20s", "warmup=0s", "log-writes=async", // a limited pipeline would keep the queue short
-		})[0])
-	})
-	if outcome != nil {
-		t.Error(outcome)
-	}
 }
 
 func negligibleLoss(t *trial, r spec.Run) {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto/engine/wire"
@@ -89,7 +90,7 @@ func search(t *testing.T, r *spec.Run, m model, noise float64, seed uint64) (res
 
 func TestPeakOfKnownCurves(t *testing.T) {
 	cliff := func(n float64) float64 { return math.Copysign(100*n, 90-n) }
-	for _, c := range []struct {
+	for i, c := range []struct {
 		name      string
 		model     model
 		subjectTo string
@@ -116,6 +117,9 @@ func TestPeakOfKnownCurves(t *testing.T) {
 			}
 			if peak.Clients < c.from || peak.Clients > c.to || peak.Shape != c.shape || runs > budget {
 				t.Errorf("%s at %d clients after %d runs: want %s at %d to %d", peak.Shape, peak.Clients, runs, c.shape, c.from, c.to)
+			}
+			if !suite.Samples(t, 6, i+4) {
+				return
 			}
 			// The noise is that of a short run under heavy contention. It costs a margin at the bound of a condition.
 			const trials = 20
