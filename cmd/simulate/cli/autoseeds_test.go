@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/sim"
+	"interleave/internal/testutil/suite"
 )
 
 // With one operation, the protocols do the same. With six on few keys, short runs leave the winner open at first.
@@ -17,7 +17,8 @@ func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
 	dir := t.TempDir()
 	run := func(line string, want int) string {
 		t.Helper()
-		out, errs, code := command(sim.Run, "", strings.Fields(strings.ReplaceAll(line, "DIR", dir))...)
+		line = strings.NewReplacer("--out DIR", "--charts throughput --out "+dir, "DIR", dir).Replace(line)
+		out, errs, code := command(shared, "", strings.Fields(line)...)
 		if code != want {
 			t.Fatalf("%s: exit code %d\n%s%s", line, code, out, errs)
 		}
@@ -37,6 +38,9 @@ func TestAutoSeedsResumeSplitAndVerify(t *testing.T) {
 	for name, earlier := range map[string][]string{
 		"parts": {"--seed auto --part 1/2", "--seed auto --part 2/2"}, "fewer": {"--seed 1..3"}, "others": {"--seed 1..4"},
 	} {
+		if name == "fewer" && suite.Choose(t, true, false) {
+			continue
+		}
 		for _, flags := range earlier {
 			run(autoSweep+" --out DIR/"+name+" "+flags, 0)
 		}

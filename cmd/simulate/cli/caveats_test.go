@@ -62,7 +62,7 @@ func caveatOutputs() []caveatOutput {
 		{"run --format table", printed("run --details"), nil, nil},
 		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed, ofOldResults)},
 		{"run --html", written("run --html", ""), nil, nil},
-		{"run --figures", written("run --figures", "captions*.txt"), nil, nil},
+		{"run --figures", written("run --charts throughput --figures", "captions*.txt"), nil, nil},
 		{"measure", measuredAndPredicted, nil, slices.Concat(ofPeaks, ofTotalsAndClasses)},
 		{"tune", printed("tune " + tune), rejected, slices.Concat(ofPeaks, ofOneSeed)},
 		{"tune --html", written("tune "+tune+" --html", ""), rejected, slices.Concat(ofPeaks, ofOneSeed)},

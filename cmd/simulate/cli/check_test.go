@@ -111,7 +111,7 @@ func TestCheckHistoriesOfRegions(t *testing.T) {
 		"--protocol 2pl --regions three-zones",
 		"--protocol slog --network three-zones --shards 6 --keys 40 --ops 3 --scan 0.3 --insert 0.3 --update 0.4",
 	} {
-		args := strings.Fields("run --jobs 1 --distribution uniform --replication quorum --requests 200 --history " + file + " " + flags)
+		args := strings.Fields("run --jobs 1 --distribution uniform --replication quorum --requests 200 --warmup 0s --history " + file + " " + flags)
 		if out, errs, code := command(sim.Run, "", args...); code != exitOK {
 			t.Fatalf("%s: exit %d: %s%s", flags, code, out, errs)
 		}

@@ -111,8 +111,8 @@ func TestAnyNumericDimensionGivesCurves(t *testing.T) {
 
 func TestWidthAndScaleAreStoredWithTheSweep(t *testing.T) {
 	t.Chdir(t.TempDir())
-	wantOutput(t, briefRun+"--protocol 2pl --ops 1,2 --figure-width 120mm --y-scale log --out o", exitOK)
-	wantOutput(t, "report o --figures again", exitOK)
+	wantOutput(t, briefRun+"--protocol 2pl --ops 1,2 --figure-width 120mm --y-scale log --charts throughput --out o", exitOK)
+	wantOutput(t, "report o --charts throughput --figures again", exitOK)
 	for _, dir := range []string{"o/figures", "again"} {
 		if svg := textOfFiles(t, dir+"/throughput*.svg"); !strings.Contains(svg, `width="120mm"`) || !strings.Contains(svg, "(txn/s, log scale)") {
 			t.Errorf("%s: want 120 mm and a logarithmic axis in:\n%s", dir, svg)

@@ -90,6 +90,13 @@ func TestGuideQuotesTheExample(t *testing.T) {
 func TestManualLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
 	sourcePath := regexp.MustCompile("`((?:cmd|course|docs|examples|experiments|internal|nodes|reports|scripts|sim|tools|txnproto|workloads)/[\\w/-]+\\.(?:go|md|js|html|sql|yaml))`")
+	headings := map[string][]string{} // by page
+	hasHeading := func(page, anchor string) bool {
+		if headings[page] == nil {
+			headings[page] = anchors(readPage(t, page))
+		}
+		return slices.Contains(headings[page], anchor)
+	}
 	for _, page := range manualPages(t) {
 		prose := codeBlock.ReplaceAllString(readPage(t, page), "")
 		for _, m := range link.FindAllStringSubmatch(prose, -1) {
@@ -99,7 +106,7 @@ func TestManualLinks(t *testing.T) {
 			}
 			if _, err := os.Stat(filepath.Join(checkout, target)); err != nil {
 				t.Errorf("%s: broken link: %v", page, err)
-			} else if m[2] != "" && !slices.Contains(anchors(readPage(t, target)), m[2]) {
+			} else if m[2] != "" && !hasHeading(target, m[2]) {
 				t.Errorf("%s: %s has no heading #%s", page, target, m[2])
 			}
 		}

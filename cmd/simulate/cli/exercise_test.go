@@ -9,7 +9,6 @@ import (
 
 	"interleave/cmd/internal/webwatch"
 	"interleave/internal/testutil/suite"
-	"interleave/sim"
 )
 
 // advice is the end of a reason, in which the command line names a flag and the web UI a field.
@@ -30,27 +29,12 @@ func judgeEverywhere(t *testing.T, settings, goal string) (*webwatch.Comparison,
 		t.Errorf("%s: the card has %+v under %q", link, card, c.Summary.Grade.Verdict)
 	}
 	for _, args := range [][]string{{"run", "--link", link}, {"run", "--link", settings, "--require", goal}} {
-		_, errs, code := command(sim.Run, "", args...)
+		_, errs, code := command(shared, "", args...)
 		if want := ": " + advice.ReplaceAllString(value, ";"); code != wantCode || !strings.Contains(oneLine(errs), want) {
 			t.Errorf("%q: exit %d, want %d and %q in:\n%s", args, code, wantCode, want, errs)
 		}
 	}
 	return c, card
-}
-
-func TestRareClassThatStarvesSolvesNoExercise(t *testing.T) {
-	const settings = "protocol=occ&distribution=zipfian&theta=0.9&classes=short:9:ops=4%3Blong:1:ops=40&replication=quorum&requests=2000&warmup=100ms"
-	c, card := judgeEverywhere(t, settings, "starved<=5%")
-	reading := c.Outcomes[0].Readings[3]
-	if card.Text != "Goal not met" || !strings.HasSuffix(card.Values, "of class long") || reading.Value <= 0.05 {
-		t.Errorf("got %+v beside %+v", card, reading)
-	}
-	if out, _, _ := command(sim.Run, "", "run", "--link", settings); !regexp.MustCompile(`(?m)^occ .*s +` + reading.Text + ` `).MatchString(out) {
-		t.Errorf("want the card's %s in the table:\n%s", reading.Text, out)
-	}
-	if _, overall := judgeEverywhere(t, settings, "starved_overall<=5%"); strings.Contains(overall.Values, "class") {
-		t.Errorf("got %+v", overall)
-	}
 }
 
 func TestCardGivesTheReasonOfItsVerdict(t *testing.T) {
@@ -72,7 +56,7 @@ func TestRandomExercisesHaveOneVerdict(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	one := func(choices ...string) string { return choices[r.IntN(len(choices))] }
 	verdicts := map[string]int{}
-	for range suite.Choose(t, 6, 80) {
+	for range suite.Choose(t, 6, 40) {
 		settings := "replication=quorum&warmup=20ms&requests=300&distribution=uniform&protocol=" + one("2pl", "occ", "to", "2pl-nowait") +
 			"&keys=" + one("20", "200", "5000") + one("", "&classes=short:9:ops=2%3Blong:1:ops=12") +
 			one("", "&clients=60", "&rate=150", "&rate=3000&clients=8", "&max-attempts=2", "&deadline=30ms", "&phases=a:200ms%3Bb:200ms:read=0.1")

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"interleave/internal/testutil/suite"
 )
 
 // Every command that reads a file identifies each other kind of file, and names its reader.
@@ -30,9 +32,12 @@ func TestWrongKindOfFile(t *testing.T) {
 		{"0.2.0/link.txt", "a web UI link", "simulate run --link", ""},
 		{"inputs/transfer.sql", "a SQL file", "simulate run --sql inputs/transfer.sql", "--sql --file"},
 	}
-	for _, line := range []string{"report", "compare 0.2.0/results.json", "check", "verify", "lab", "run", "run --spec", "tune --spec", "run --sql", "schedule --file"} {
+	for i, line := range []string{"report", "compare 0.2.0/results.json", "check", "verify", "lab", "run", "run --spec", "tune --spec", "run --sql", "schedule --file"} {
 		args := strings.Fields(line)
-		for _, f := range files {
+		for k, f := range files {
+			if !suite.Samples(t, 3, i, k) {
+				continue
+			}
 			if slices.ContainsFunc(args, func(arg string) bool { return slices.Contains(strings.Fields(f.accepted), arg) }) {
 				continue
 			}

@@ -157,7 +157,7 @@ func testOtherFindings(t *testing.T) {
 			}
 			flags, metric, _ := strings.Cut(simulated[kind], " --metric ")
 			out := filepath.Join(t.TempDir(), "out")
-			command(sim.Run, "", append(strings.Fields("run "+flags), "--out", out)...)
+			command(sim.Run, "", append(strings.Fields("run "+flags), "--charts", "throughput", "--out", out)...)
 			o := outputsOf(t, out, metric)
 			if !slices.ContainsFunc(o.file.Findings, func(f result.Finding) bool { return f.Kind == kind }) {
 				t.Errorf("the findings are %v", o.file.Findings)

@@ -1,43 +1,13 @@
 package cli
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
-	"interleave/reports"
-	"interleave/sim"
 	"interleave/sim/fuzz/fuzzer"
 	"interleave/sim/pool"
-	"interleave/sim/spec"
 )
-
-// TestFuzzCommandsReproduce: the printed command is the run that was executed.
-func TestFuzzCommandsReproduce(t *testing.T) {
-	space := fuzzer.Space{Seed: 3, Protocols: strings.Split(everyProtocol(), ", "), Size: fuzzer.AllSizes}
-	for n := 1; n <= 50; n++ {
-		c, err := space.Case(n)
-		if err != nil {
-			t.Fatal(err)
-		}
-		want, err := c.Run()
-		if err != nil {
-			t.Fatal(err)
-		}
-		var got []string
-		record := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
-			got = append(got, string(fakeResult(r, reports.VerdictOK).Spec))
-			return fakeResult(r, reports.VerdictOK), nil
-		}
-		_, errs, _ := command(record, "", append(words(t, want.Command())[1:], "--format", "json", "--jobs", "1")...)
-		if d := cmp.Diff([]string{string(fakeResult(want, reports.VerdictOK).Spec)}, got); d != "" {
-			t.Errorf("%s\n%s%s", want.Command(), errs, d)
-		}
-	}
-}
 
 func TestFuzzSurvivesItsWorkers(t *testing.T) {
 	t.Setenv(engineVariable, "panic")

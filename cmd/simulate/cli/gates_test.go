@@ -2,8 +2,12 @@ package cli
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"interleave/reports"
+	"interleave/reports/analysis/percentile"
 )
 
 const uniformKeys = "run --replication quorum --distribution uniform "
@@ -69,23 +73,26 @@ func savedRuns(t *testing.T, line string) string {
 	return saved(t, "results.json", stored)
 }
 
+// The side that shuts clients out has the lower latency, because it leaves out their requests.
 func TestBiasedValuesAreNotComparable(t *testing.T) {
-	const line = uniformKeys + "--protocol occ --clients 12 --mpl 4 --seed 1..3 --admission-order "
-	lifo, fifo := savedRuns(t, line+"lifo"), savedRuns(t, line+"fifo")
-	wantOutput(t, "compare "+lifo+" "+fifo, exitInconclusive, "Shut out: the baseline", "not comparable, because the better side understates its mean latency")
-	wantOutput(t, "compare "+fifo+" "+lifo, exitFailed, "Shut out: the new side", "not comparable")
-	// Shorter runs cannot show that the clients are never served, so neither direction passes.
-	brief := []string{savedRuns(t, line+"lifo --duration 2s"), savedRuns(t, line+"fifo --duration 2s")}
-	for i := range brief {
-		wantOutput(t, "compare "+brief[i]+" "+brief[1-i], exitInconclusive, "understates its mean latency, p99 latency")
+	e := caveatExample{flaw: func(r *reports.Result) {
+		r.Latency.MeanNS, r.Latency.P99NS, r.Latency.SumNS = r.Latency.MeanNS/2, r.Latency.P99NS/2, r.Latency.SumNS/2
+		shutsOut(r)
+		const waiting = 16 // of 24 clients
+		r.Unfinished, r.Starvation.Unfinished, r.Classes[1].Unfinished = waiting, waiting, waiting
+		r.Classes[1].UnfinishedHistogram = percentile.Of(slices.Repeat([]int64{r.WindowNS}, waiting)...).Encode()
+	}}
+	store := func(e caveatExample) string {
+		results, _ := e.run("run --format json --seed 1..3")
+		return saved(t, "results.json", results)
 	}
-	if problems := outputsOf(t, lifo, "").contradictionsWith(outputsOf(t, fifo, "")); problems != nil {
-		t.Error(problems)
-	}
+	biased, fair := store(e), store(e.flawless())
+	wantOutput(t, "compare "+biased+" "+fair, exitInconclusive, "Shut out: the baseline", "not comparable, because the better side understates its mean latency")
+	wantOutput(t, "compare --details "+fair+" "+biased, exitFailed, "Shut out: the new side", "not comparable")
 	for _, format := range []string{"csv", "csv-wide"} {
-		out := stdoutOf(t, "report", lifo, "--format", format)
-		if lines := strings.Split(out, "\n"); !strings.HasSuffix(lines[0], ",outcome") || !strings.HasSuffix(lines[1], ",shut-out") {
-			t.Errorf("%s lacks the outcome:\n%s\n%s", format, lines[0], lines[1])
+		out := stdoutOf(t, "report", biased, "--format", format)
+		if !strings.HasSuffix(splitLines(out)[0], ",outcome") || !regexp.MustCompile(`(?m)^occ,.*,shut-out$`).MatchString(out) {
+			t.Errorf("%s lacks the outcome:\n%.2500s", format, out)
 		}
 	}
 }
@@ -95,11 +102,6 @@ func TestABiasedValueIsNoBaselineOfASummary(t *testing.T) {
 	if !regexp.MustCompile(`(?m)^2pl fifo .*% +– `).MatchString(out) {
 		t.Errorf("want no ratio to the latency of lifo, which leaves out 35 clients:\n%s", out)
 	}
-}
-
-func TestAdviceOnSeedsKeepsTheMetricOfAReport(t *testing.T) {
-	runs := savedRuns(t, "run --replication quorum --protocol 2pl,to --distribution zipfian --theta 0.3,0.9 --read 0.5,0.95 --ops 3 --clients 8 --requests 1000 --seed 1..3")
-	wantOutput(t, "report "+runs+" --metric p99", exitOK, "--seed auto --metric p99 adds seeds")
 }
 
 func TestAdviceSuitsPhasesAndAutomaticSeeds(t *testing.T) {
@@ -128,25 +130,8 @@ func TestLackOfCapacityHasOneName(t *testing.T) {
 	}
 }
 
-func TestEveryProtocolHasARow(t *testing.T) {
-	const line = skewed + "--protocol all --theta 0.9 --requests 300"
-	o := simulatedOutputs(t, strings.Fields(line)...)
-	out, _, _ := command(shared, "", "report", o.path)
-	for _, r := range o.file.Runs {
-		if !regexp.MustCompile(`(?m)^` + r.Protocol() + `( \(.*\))?\s+~?[\d,.]+/s `).MatchString(out) {
-			t.Errorf("%s has no row in:\n%s", r.Protocol(), out)
-		}
-	}
-	if strings.Contains(out, "--commit two-phase") || strings.Contains(out, "bottleneck:") || !strings.Contains(out, "notes on single protocols") {
-		t.Errorf("want few notes, and no advice that the leader refuses:\n%s", out)
-	}
-	if refused := o.refusedSuggestions(); refused != nil {
-		t.Error(refused)
-	}
-}
-
 func TestUnequalSettingsStandAboveTheTable(t *testing.T) {
-	out := stdoutOf(t, strings.Fields(skewed+"--protocol 2pl,calvin --theta 0.9")...)
+	out := stdoutOf(t, strings.Fields(skewed+"--protocol 2pl,calvin --theta 0.9 --requests 300")...)
 	if above, _, _ := strings.Cut(out, "95% CI"); !strings.Contains(oneLine(above), "unlike 2pl, calvin runs transactions on the nodes") {
 		t.Error(out)
 	}

@@ -320,39 +320,32 @@ func TestFlagsGoBeforeTheSpec(t *testing.T) {
 var small = []string{"--replication", "none", "--requests", "60", "--clients", "5", "--keys", "50", "--warmup", "0s"}
 
 func TestFormats(t *testing.T) {
-	for _, jobs := range []string{"1", "2"} {
-		args := append([]string{"--jobs", jobs, "--format"}, small...)
-		with := func(format string) string {
-			a := append([]string{}, args[:3]...)
-			a = append(append(a, format), args[3:]...)
-			out, errs, code := command(sim.Run, "", a...)
-			if code != 0 || (errs != "") != outputFormat(format).isDataOnly() { // those have no room for caveats
-				t.Fatalf("%s with %s jobs: exit %d: %s", format, jobs, code, errs)
-			}
-			return out
+	with := func(format string, more ...string) string {
+		out, errs, code := command(shared, "", slices.Concat([]string{"--format", format}, small, more)...)
+		if code != 0 || (errs != "") != outputFormat(format).isDataOnly() { // those have no room for caveats
+			t.Fatalf("%s %s: exit %d: %s", format, more, code, errs)
 		}
-		var doc struct{ Runs []*reports.Result }
-		first := with("json")
-		if err := json.Unmarshal([]byte(first), &doc); err != nil {
-			t.Fatal(err)
+		return out
+	}
+	first := with("json")
+	runs := resultFile(t, first).Runs
+	if len(runs) != 8 {
+		t.Fatalf("%d runs", len(runs))
+	}
+	// The workers simulate the runs again.
+	if again := with("json", "--jobs", "2"); again != first {
+		t.Errorf("two equal comparisons differ:\n%s", cmp.Diff(first, again))
+	}
+	if text := with("csv"); strings.Count(text, ",all,throughput,") != 8 {
+		t.Errorf("want the throughput of 8 runs:\n%s", text)
+	}
+	table := with("table")
+	for _, r := range runs {
+		if r.Verdict != reports.VerdictOK || r.Isolation.Found != r.Isolation.Promised && r.Isolation.Found != "serializable" || r.Committed != 60 {
+			t.Errorf("%s: verdict %s, found %s, %d committed", r.Command, r.Verdict, r.Isolation.Found, r.Committed)
 		}
-		if len(doc.Runs) != 8 {
-			t.Fatalf("%d runs", len(doc.Runs))
-		}
-		if again := with("json"); again != first {
-			t.Errorf("two equal comparisons differ:\n%s", cmp.Diff(first, again))
-		}
-		if text := with("csv"); strings.Count(text, ",all,throughput,") != 8 {
-			t.Errorf("want the throughput of 8 runs:\n%s", text)
-		}
-		table := with("table")
-		for _, r := range doc.Runs {
-			if r.Verdict != reports.VerdictOK || r.Isolation.Found != r.Isolation.Promised && r.Isolation.Found != "serializable" || r.Committed != 60 {
-				t.Errorf("%s: verdict %s, found %s, %d committed", r.Command, r.Verdict, r.Isolation.Found, r.Committed)
-			}
-			if !strings.Contains(table, r.Digest[:8]) {
-				t.Errorf("the table lacks digest %s", r.Digest)
-			}
+		if !strings.Contains(table, r.Digest[:8]) {
+			t.Errorf("the table lacks digest %s", r.Digest)
 		}
 	}
 }

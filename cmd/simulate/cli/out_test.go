@@ -42,6 +42,9 @@ func stuckAfter(last rng.Seed) pool.Engine {
 // sixRuns is a comparison that differs in its seeds.
 func sixRuns(more ...string) []string {
 	args := append([]string{"run", "--protocol", "2pl", "--distribution", "uniform", "--seed", "1..6", "--format", "json"}, small...)
+	if slices.Contains(more, "--out") {
+		args = append(args, "--charts", "throughput") // Each chart costs more than the runs.
+	}
 	return append(args, more...)
 }
 

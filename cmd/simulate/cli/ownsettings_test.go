@@ -25,7 +25,7 @@ func TestStoredProceduresAreNamedInEveryFormat(t *testing.T) {
 	const row = "calvin (stored procedures)"
 	dir := t.TempDir()
 	page := filepath.Join(dir, "report.html")
-	out := stdoutOf(t, words(t, briefRun+"--protocol foundationdb,calvin --html "+page+" --figures "+dir)...)
+	out := stdoutOf(t, words(t, briefRun+"--protocol foundationdb,calvin --html "+page+" --charts throughput --figures "+dir)...)
 	if !strings.Contains(out, "\n"+row) || strings.Contains(out, "logic ") || strings.Contains(out, "\nbias:") {
 		t.Errorf("want one ranking with the row %q, and no bias:\n%s", row, out)
 	}

@@ -89,7 +89,7 @@ func TestPrintedDataIsASCII(t *testing.T) {
 
 // The fuzzer draws values for every setting. The printed command and spec of each of its runs describe that run.
 func TestPrintedCommandsRepeatTheirRuns(t *testing.T) {
-	space := fuzzer.Space{Seed: 1, Protocols: []string{"2pl", "occ", "calvin", "spanner", "innodb"}}
+	space := fuzzer.Space{Seed: 1, Protocols: strings.Split(everyProtocol(), ", "), Size: fuzzer.AllSizes}
 	for i := range suite.Choose(t, 15, 100) {
 		drawn, err := space.Case(i + 1)
 		if err != nil {

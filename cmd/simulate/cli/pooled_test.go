@@ -14,7 +14,7 @@ const shortWindows = "run --protocol 2pl --distribution uniform --keys 300 --cli
 // The parts of a sweep on the model of Raft replay the same runs as the whole, and so store the same files.
 func TestPartsOfASweepOnTheModel(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1"
+	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --charts throughput"
 	wantOutput(t, sweep+" --out whole", exitOK, "exact model in 9 of 10 runs")
 	wantOutput(t, sweep+" --out parts --part 2/2", exitOK)
 	wantOutput(t, sweep+" --out parts --part 1/2", exitOK)
@@ -28,7 +28,7 @@ func TestPartsOfASweepOnTheModel(t *testing.T) {
 
 func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --out kept"
+	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --charts throughput --out kept"
 	wantOutput(t, sweep, exitOK, "exact model in 9 of 10 runs")
 	wantOutput(t, sweep+" --replication raft --details", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
 }

@@ -196,7 +196,7 @@ func TestWorkersEndWithTheirParent(t *testing.T) {
 
 // TestWorkersOfAReplacedProgram are what their parent is, not what stands in its place.
 func TestWorkersOfAReplacedProgram(t *testing.T) {
-	cmd, _, errs := prepare(t, "", t.TempDir(), append([]string{"--spec", "-", "--jobs", "2"}, small...)...)
+	cmd, _, errs := prepare(t, "", t.TempDir(), append([]string{"--spec", "-", "--jobs", "2", "--protocol", "2pl"}, small...)...)
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux can start a program whose file has been removed")
 	}

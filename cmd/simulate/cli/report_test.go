@@ -62,7 +62,7 @@ func TestReportKeepsTheOrder(t *testing.T) {
 	run := func(clients, seeds string, more ...string) string {
 		t.Helper()
 		args := []string{"run", "--protocol", "2pl,to", "--distribution", "uniform", "--replication", "none", "--requests", "60", "--warmup", "0s", "--clients", clients, "--seed", seeds}
-		out, errs, code := command(sim.Run, "", append(args, more...)...)
+		out, errs, code := command(shared, "", append(args, more...)...)
 		if code != exitOK || beforeListing(errs) != "" {
 			t.Fatalf("exit %d: %s", code, errs)
 		}
@@ -75,7 +75,7 @@ func TestReportKeepsTheOrder(t *testing.T) {
 			t.Errorf("exit %d: %s%s", code, errs, cmp.Diff(want, out))
 		}
 	}
-	report(run("2,16,4", "2,10,1", "--details", "--out", "kept"), "kept")
+	report(run("2,16,4", "2,10,1", "--details", "--charts", "throughput", "--out", "kept"), "kept")
 	if err := os.Remove("kept/" + store.SpecFile); err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +116,7 @@ func TestRunsOfAnotherExperiment(t *testing.T) {
 func TestLongSettingsHaveFigures(t *testing.T) {
 	t.Chdir(t.TempDir())
 	long := "op-think=empirical:1ms" + strings.Repeat(",1ms", 60)
-	args := append([]string{"run", "--protocol", "2pl", "--distribution", "uniform", "--figures", "f"}, small...)
+	args := append([]string{"run", "--protocol", "2pl", "--distribution", "uniform", "--figures", "f", "--charts", "throughput"}, small...)
 	for _, value := range []string{"op-think=0s", long, long + ",2ms"} {
 		args = append(args, "--workload-param", value)
 	}
@@ -143,7 +143,7 @@ func TestReportNamesFixes(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.sql", "create table counter (id int primary key, n int); insert into counter values (1, 0);")
 	write(t, "t.sql", "begin;\nselect n from counter where id = 1 \\gset\nupdate counter set n = :n + 1 where id = 1;\ncommit;\n")
-	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --fixes --out stored --format csv", exitOK, "postgres")
+	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --fixes --charts throughput --out stored --format csv", exitOK, "postgres")
 	out, errs, _ := command(panics, "", "report", "stored")
 	if !strings.Contains(out, "postgres + atomic UPDATE") || strings.Contains(out, "create table") || strings.Contains(out, "SQL version") {
 		t.Errorf("want the names of the fixes, got %s%s", errs, out)

@@ -14,14 +14,15 @@ import (
 	"interleave/reports/render/caveattext"
 )
 
-// Every output must give runs the state that package steady gives them, and no worse one.
+// Every output must give runs the state that package steady gives them, and no worse one. The sample has half of the outputs,
+// because testCaveats passes a finding through each.
 func TestStatesReachEveryOutput(t *testing.T) {
 	states := []caveat.Kind{caveat.ShortWindow, caveat.Unsteady, caveat.TooShort, caveat.Unstable}
 	outputs := append(caveatOutputs(), caveatOutput{name: "load curves", render: written("run --clients 4,8,16 --charts load-curve --figures", "captions*.txt")})
 	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
 			for k, state := range states {
-				if !suite.Samples(t, len(states), i, k) || slices.Contains(o.never, state) {
+				if !suite.Samples(t, 2*len(states), i, k) || slices.Contains(o.never, state) {
 					continue
 				}
 				example := caveatExamples[state]

@@ -69,7 +69,7 @@ func TestRowsOfAHeaderAreConvertedSeparately(t *testing.T) {
 		return run(append([]string{"run", "--spec=-", "--requests=100", "--warmup=100us"}, flags...)...)
 	}
 	dir := filepath.Join(t.TempDir(), "out")
-	both := sweep("--protocol=ARIA,SILO", "--out", dir)
+	both := sweep("--protocol=ARIA,SILO", "--charts=throughput", "--out", dir)
 	ariaRate := regexp.MustCompile(`\naria\D*([\d,]+/s)`)
 	if got, want := ariaRate.FindStringSubmatch(both)[1], ariaRate.FindStringSubmatch(sweep("--protocol=ARIA"))[1]; got != want {
 		t.Errorf("aria has %s beside silo, and %s alone", got, want)

@@ -58,7 +58,7 @@ func smallTuning(more ...string) []string {
 }
 
 func TestTunedCommandReproducesTheReport(t *testing.T) {
-	out, errs, code := command(sim.Run, "", smallTuning("--format", "json", "--jobs", "1")...)
+	out, errs, code := command(shared, "", smallTuning("--format", "json", "--jobs", "1")...)
 	var report tunereport.Report
 	if err := json.Unmarshal([]byte(out), &report); err != nil || code != exitOK {
 		t.Fatalf("exit %d, %v: %s", code, err, errs)
@@ -83,7 +83,7 @@ func TestTunedCommandReproducesTheReport(t *testing.T) {
 
 func TestTuneReportsAnImpossibleConstraint(t *testing.T) {
 	dir := t.TempDir()
-	out, errs, code := command(sim.Run, "", smallTuning("--subject-to", "p99 < 1us", "--jobs", "1", "--figures", dir, "--html", filepath.Join(dir, "tune.html"))...)
+	out, errs, code := command(shared, "", smallTuning("--subject-to", "p99 < 1us", "--jobs", "1", "--figures", dir, "--html", filepath.Join(dir, "tune.html"))...)
 	if code != exitFailed || !strings.Contains(out, "p99 < 1us: missed") {
 		t.Fatalf("exit %d:\n%s%s", code, out, errs)
 	}

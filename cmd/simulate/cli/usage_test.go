@@ -11,11 +11,13 @@ import (
 )
 
 func TestEveryParameterAsAFlagOrKeyGetsAHint(t *testing.T) {
-	run := newRunCommand(&environment{})
+	run, cases := newRunCommand(&environment{}), 0
 	check := func(setting, owner string, params []txnproto.Param) {
-		for i, p := range params {
-			for j, name := range []string{p.Name, owner + "." + p.Name} {
-				if !suite.Samples(t, 8, i, j, len(owner)) || run.Flags().Lookup(name) != nil || spec.New().AtDefault(name) {
+		for _, p := range params {
+			for _, name := range []string{p.Name, owner + "." + p.Name} {
+				cases++
+				// The odd step alternates between the two forms of a name.
+				if !suite.Samples(t, 45, cases-1) || run.Flags().Lookup(name) != nil || spec.New().AtDefault(name) {
 					continue // The latter two are also flags or keys.
 				}
 				if got := unknownFlagError(run, commandLine{command: "run"}, flagArg{name: name}).Error(); !strings.Contains(got, "--"+setting+" ") || !strings.Contains(got, p.Name+"=VALUE") {

@@ -23,6 +23,8 @@ type positiveAnswer struct {
 	again      string // the flags with which simulate report repeats it
 	// ofLatency says that the answer is about the latency of an open loop, which a short window understates.
 	ofLatency bool
+	// slow leaves the answer to the slow tests, because its search takes many runs.
+	slow bool
 }
 
 const (
@@ -39,19 +41,19 @@ var positiveAnswers = []positiveAnswer{
 	{name: "upper bound", line: "run" + rivals + "--seed SEED --rate 500 --require p99<1s", words: `met +p99`, again: "--require p99<1s", ofLatency: true},
 	{
 		name: "limit", line: "run --protocol 2pl --distribution uniform --ops 1 --replication none --requests 200 --warmup 20ms --clients 2 --rate 2000 --seed SEED --until p99>20ms",
-		words: `is confirmed|"confirmed": true|\d arrivals/s`, ofLatency: true,
+		words: `is confirmed|"confirmed": true|\d arrivals/s`, ofLatency: true, slow: true,
 	},
 	{
-		name: "peak", line: "run --protocol 2pl-nowait --distribution zipfian --keys 20 --ops 2 --replication none --requests 300 --clients peak --seed SEED --subject-to p99<5ms",
-		words: `% +1\.00×|"shape": "bounded"`,
+		name: "peak", line: "run --protocol 2pl-nowait --distribution zipfian --keys 20 --ops 2 --replication none --requests 300 --warmup 20ms --clients peak --seed SEED --subject-to p99<5ms",
+		words: `% +1\.00×|"shape": "bounded"`, slow: true,
 	},
-	{name: "gain", line: "tune" + rivals + "--vary commit,write-path --budget 40", words: gainWords + `| leads \S+ by`},
-	{name: "gain in latency", line: "tune --protocol 2pl" + lightLoad + "--vary commit --budget 40 --rate 500 --minimize p50", words: gainWords, ofLatency: true},
+	{name: "gain", line: "tune" + rivals + "--vary commit,write-path --budget 40", words: gainWords + `| leads \S+ by`, slow: true},
+	{name: "gain in latency", line: "tune --protocol 2pl" + lightLoad + "--vary commit --budget 40 --rate 500 --minimize p50", words: gainWords, ofLatency: true, slow: true},
 	{
 		name: "constraint", line: "tune --protocol 2pl" + lightLoad + "--vary mpl=4,8 --budget 40 --rate 500 --subject-to p99<1s",
-		words: `: met|"met": true`, ofLatency: true,
+		words: `: met|"met": true`, ofLatency: true, slow: true,
 	},
-	{name: "sensitivity", line: "sensitivity" + rivals + "--vary cpus", words: `ranking holds|/s +ahead`},
+	{name: "sensitivity", line: "sensitivity" + rivals + "--vary cpus", words: `ranking holds|/s +ahead`, slow: true},
 	{name: "exercise", line: "run --link protocol=2pl&distribution=uniform&replication=none&requests=300&seed=SEED&goal=throughput>=1", words: `: solved`},
 }
 
@@ -66,6 +68,10 @@ func withNote(kind note.Kind) pool.Engine {
 	}
 }
 
+func (a positiveAnswer) lineWith(seed int) string {
+	return strings.NewReplacer("SEEDS", fmt.Sprintf("%d..%d", seed, seed+2), "SEED", fmt.Sprint(seed)).Replace(a.line)
+}
+
 // outputs returns what the command prints, and what becomes of its results after they have been stored and read again.
 func (a positiveAnswer) outputs(t *testing.T, engine pool.Engine, seed int) map[string]string {
 	dir, all := t.TempDir(), map[string]string{}
@@ -77,8 +83,11 @@ func (a positiveAnswer) outputs(t *testing.T, engine pool.Engine, seed int) map[
 		all[name] = plainSpaces.Replace(out + errs)
 		return out
 	}
-	line := strings.NewReplacer("SEEDS", fmt.Sprintf("%d..%d", seed, seed+2), "SEED", fmt.Sprint(seed)).Replace(a.line)
-	execute("terminal", line, "--out", dir+"/out")
+	line, out := a.lineWith(seed), []string{"--out", dir + "/out"}
+	if strings.HasPrefix(line, "run") && a.name != "limit" {
+		out = append(out, "--charts", "throughput")
+	}
+	execute("terminal", line, out...)
 	file := saved(t, "stored.json", execute("JSON", line+" --format json"))
 	execute("report of the directory", "report "+a.again, dir+"/out")
 	execute("report of the JSON", "report "+a.again, file, "--html", dir+"/report.html")
@@ -90,16 +99,26 @@ func (a positiveAnswer) outputs(t *testing.T, engine pool.Engine, seed int) map[
 }
 
 func TestNoAnswerBesideAFindingThatInvalidatesIt(t *testing.T) {
+	withSlow := suite.Choose(t, false, true)
+	checkAnswersAreWithheld(t, suite.Choose(t, 1, 2), func(a positiveAnswer) bool { return !a.slow || withSlow })
+}
+
+// checkAnswersAreWithheld checks each selected answer once in every round, with a random seed and defect.
+func checkAnswersAreWithheld(t *testing.T, rounds int, selected func(positiveAnswer) bool) {
 	random := rand.New(rand.NewPCG(1, 0))
-	for range suite.Choose(t, 1, 6) {
+	for range rounds {
 		for _, a := range positiveAnswers {
 			defects := []note.Kind{note.FaultWithoutEffect, note.NothingCommitted}
 			if defects = defects[random.IntN(len(defects)):][:1]; a.ofLatency {
 				defects = append(defects, note.WindowTooShort)
 			}
 			seed, answer := 1+random.IntN(1000), regexp.MustCompile(a.words)
+			if !selected(a) {
+				continue
+			}
 			t.Run(fmt.Sprint(a.name, " ", seed), func(t *testing.T) {
-				if sound := a.outputs(t, shared, seed)["terminal"]; !answer.MatchString(sound) {
+				out, errs, _ := command(shared, "", strings.Fields(a.lineWith(seed))...)
+				if sound := plainSpaces.Replace(out + errs); !answer.MatchString(sound) {
 					t.Fatalf("sound runs give no answer:\n%s", sound)
 				}
 				for _, defect := range defects {
@@ -127,7 +146,7 @@ func TestInvalidRunsRuleOutNoRegression(t *testing.T) {
 func TestNoWinnerWhileRunsAreMissing(t *testing.T) {
 	dir := t.TempDir()
 	part := func(i int) string {
-		line := fmt.Sprintf("run --protocol 2pl,2pl-ordered,occ%s--seed 1..3 --format json --part %d/3 --require throughput>1 --out", lightLoad, i)
+		line := fmt.Sprintf("run --protocol 2pl,2pl-ordered,occ%s--seed 1..3 --format json --part %d/3 --require throughput>1 --charts throughput --out", lightLoad, i)
 		out, errs, code := command(shared, "", append(strings.Fields(line), dir)...)
 		if code != exitOK {
 			t.Fatalf("part %d exits with %d: %s", i, code, errs)
