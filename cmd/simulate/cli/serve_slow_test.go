@@ -3,45 +3,19 @@
 package cli
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"interleave/internal/base/memlimit"
 	"interleave/internal/testutil/webclient"
 )
-
-// startServer starts a serve command without Go on its PATH, and returns the address that it prints.
-func startServer(t *testing.T, cmd *exec.Cmd) string {
-	t.Helper()
-	cmd.Args = append(cmd.Args, "serve", "--listen", "127.0.0.1:0")
-	cmd.Env, cmd.Stdout = append(cmd.Environ(), "PATH="), nil
-	stdout, err := cmd.StdoutPipe()
-	if err == nil {
-		err = cmd.Start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
-	})
-	line, err := bufio.NewReader(stdout).ReadString('\n')
-	if err != nil {
-		t.Fatal(err)
-	}
-	return regexp.MustCompile(`http://\S+`).FindString(line)
-}
 
 // childrenOf returns the process IDs of a process's children, including those that it has not waited for.
 func childrenOf(t *testing.T, cmd *exec.Cmd) (pids []string) {
@@ -63,15 +37,6 @@ func anonymousKB(pid string) int {
 	var size int
 	_, _ = fmt.Sscan(rest, &size)
 	return size
-}
-
-func awaitTrue(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("still waiting until %s", what)
-		}
-	}
 }
 
 var endlessRun = map[string]string{"link": "protocol=2pl&distribution=uniform&keys=100&replication=quorum&requests=100000000"}
