@@ -76,11 +76,11 @@ func TestFilesOfReleasedManuals(t *testing.T) {
 			case kind == nightlyDir:
 				nights, _ := filepath.Glob(path + "/nights/*/results.json")
 				checkStoredResults(t, release, slices.Max(nights))
-				code, verdict := exitOK, "identical to the baseline"
-				if underFormerStoppingRule.MatchString(release + "/" + path) {
-					code, verdict = exitFailed, "the model has changed since version"
+				if line := "nightly --spec workload.yaml --dir " + path; underFormerStoppingRule.MatchString(release + "/" + path) {
+					wantOtherResults(t, line, "the model has changed since version")
+				} else {
+					wantOutput(t, line, exitOK, "identical to the baseline")
 				}
-				wantOutput(t, "nightly --spec workload.yaml --dir "+path, code, verdict)
 			default: // figures, CSV files and the inputs of the commands
 				readEverywhere(t, path)
 				if !hasCSV(t, path) && path != "examples" {
@@ -96,19 +96,29 @@ func checkStoredResults(t *testing.T, release, path string) {
 	wantOutput(t, "report "+path+" --html "+filepath.Join(t.TempDir(), "report.html"), exitOK)
 	wantOutput(t, "compare --exact "+path+" "+path, exitOK, "identical to the baseline")
 	if reason := needOwnRelease[release+"/"+path]; reason != "" {
-		wantOutput(t, "verify "+path, exitFailed, "NOT VERIFIED "+path+" needs Interleave "+release)
+		wantOutput(t, "verify --parallel 1 "+path, exitFailed, "NOT VERIFIED "+path+" needs Interleave "+release)
 		t.Logf("%s needs its release: %s", path, reason)
 		return
 	}
 	if underFormerStoppingRule.MatchString(release + "/" + filepath.ToSlash(path)) {
-		wantOutput(t, "verify "+path, exitFailed, "NOT VERIFIED", "needs Interleave "+release, "stopping-rule v1")
+		wantOtherResults(t, "verify --parallel 1 "+path, "NOT VERIFIED", "needs Interleave "+release, "stopping-rule v1")
 		return
 	}
-	out, errs, code := command(shared, "", "verify", path)
+	out, errs, code := command(shared, "", "verify", "--parallel", "1", path)
 	if code != exitOK || !strings.Contains(strings.Join(strings.Fields(out), " "), "reproduced: identical events") {
 		t.Errorf("verify %s: exit %d:\n%s%s", path, code, out, errs)
 	}
 	t.Logf("%s is reproduced", path)
+}
+
+// wantOtherResults checks what a command says about stored runs that it cannot reproduce. It shortens the runs, since their
+// results differ in any case.
+func wantOtherResults(t *testing.T, line string, texts ...string) {
+	t.Helper()
+	out, errs, code := command(brief, "", words(t, line)...)
+	if code != exitFailed || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(oneLine(out+errs), text) }) {
+		t.Errorf("%s: exit %d, want %d and %q:\n%s%s", line, code, exitFailed, texts, out, errs)
+	}
 }
 
 // hasCSV reports whether root is a CSV file, or has one below it.
@@ -127,6 +137,6 @@ func hasCSV(t *testing.T, root string) (found bool) {
 // A stopping rule that no longer exists chose these windows.
 func TestStoredPooledWindows(t *testing.T) {
 	eachRelease(t, "pooled-seeds", func(t *testing.T, dir string) {
-		wantOutput(t, "verify "+dir, exitFailed, "NOT VERIFIED", "other results in 3 of 3 runs", "collapse-guard always, stopping-rule v1")
+		wantOutput(t, "verify --parallel 1 "+dir, exitFailed, "NOT VERIFIED", "other results in 3 of 3 runs", "collapse-guard always, stopping-rule v1")
 	})
 }
