@@ -37,6 +37,10 @@ func TestSearchesAreDividedResumedAndVerified(t *testing.T) {
 			}
 		}
 
+		if c.name == "tuning" {
+			sameAsLocal("parallel", m.want(t, strings.Replace(c.line, "--jobs 1", "--jobs 3", 1)+" --out parallel", exitOK))
+		}
+
 		merged := "merged-" + c.name
 		for i, format := range []string{"answer", "json", "answer"} {
 			dir, marks := fmt.Sprint(c.name, i), map[string]string{"answer": fmt.Sprintf("PART %d/3", i+1), "json": `"part": { "index": 2, "count": 3 }`}
