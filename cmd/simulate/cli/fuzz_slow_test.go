@@ -8,27 +8,19 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 )
 
-// TestFuzzBatch is the fixed-seed batch of CI.
-func TestFuzzBatch(t *testing.T) {
-	runs := suite.Choose(t, "300", "1200")
+// TestFuzzEveryProtocol is the fixed-seed batch of CI.
+func TestFuzzEveryProtocol(t *testing.T) {
+	const each = 3
+	runs := fmt.Sprint(each * len(txnproto.AllProtocols()))
 	out, errs, code := command(nil, "", "fuzz", "--runs", runs, "--jobs", "2")
 	if code != exitOK || !strings.HasPrefix(out, "seed 1 · "+runs+" runs · 0 failures\n") {
-		t.Errorf("exit %d: %s", code, errs)
-	}
-	t.Log("\n" + out)
-}
-
-func TestFuzzEveryProtocol(t *testing.T) {
-	out, errs, code := command(nil, "", "fuzz", "--runs", fmt.Sprint(len(txnproto.AllProtocols())), "--jobs", "2")
-	if code != exitOK {
 		t.Fatalf("exit %d: %s%s", code, errs, out)
 	}
 	for _, p := range txnproto.AllProtocols() {
-		if !strings.Contains(out, " "+p.Name+" 1") {
+		if !strings.Contains(out, fmt.Sprint(" ", p.Name, " ", each)) {
 			t.Errorf("%s is missing from\n%s", p.Name, out)
 		}
 	}

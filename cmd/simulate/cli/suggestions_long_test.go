@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package cli
 
@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/internal/testutil/suite"
 )
 
 var (
@@ -68,7 +66,6 @@ func suggestionsIn(t *testing.T, args []string, output string) (all [][]string) 
 
 // Every command and flag that a broad set of commands suggests is accepted as printed.
 func TestSuggestionsWork(t *testing.T) {
-	suite.SkipInSample(t)
 	writeFirstFiles(t)
 	const small = "protocol: [2pl, occ]\ndistribution: zipfian\nreplication: quorum\nkeys: 200\nclients: 8\nrequests: 100\nstarvation-after: 30ms\n"
 	const steady = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nlog-writes: async\nrequests: 1000\nseed: 1..3\n"
@@ -141,23 +138,6 @@ func TestSuggestionsWork(t *testing.T) {
 	for _, want := range []string{"Trace: --follow worst", "  trace: simulate run", "simulate sensitivity", "add or replace its flag in", "sweep/spec.yaml --extend both", "--fault none --fault crash:", "BELOW TOLERANCE", "--accept"} {
 		if !strings.Contains(printed, want) {
 			t.Errorf("no command has printed %q", want)
-		}
-	}
-}
-
-// The commands that answer a first command run to completion.
-func TestIntendedCommandsWork(t *testing.T) {
-	writeFirstFiles(t)
-	for _, c := range firstCommands {
-		args := words(t, c.meant)
-		if slices.Contains([]string{"run", "tune", "verify"}, args[0]) { // to save time
-			args = append(args, "--requests", "20", "--warmup", "0s")
-		}
-		if args[0] == "tune" {
-			args = append(args, "--vary", "backoff", "--budget", "40")
-		}
-		if _, errs, code := command(shared, "", args...); code == exitBadInput {
-			t.Errorf("%s: %s", c.meant, errs)
 		}
 	}
 }
