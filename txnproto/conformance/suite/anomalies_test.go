@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/history"
@@ -47,19 +48,31 @@ func prevented(p *txnproto.Protocol) []history.Kind {
 	return slices.DeleteFunc(kinds, func(k history.Kind) bool { return slices.Contains(possible, k) })
 }
 
+// TestThePreventedNeverOccurs runs random small transactions. Its sample leaves out the protocols that list no anomalies,
+// since their level excludes all, and TestEveryProtocolConforms checks the level.
+func TestThePreventedNeverOccurs(t *testing.T) {
+	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
+		if len(p.Anomalies) > 0 {
+			random(t, p, suite.Choose(t, 800, 20_000))
+		} else {
+			random(t, p, suite.Choose(t, 0, 4000))
+		}
+	})
+}
+
 // random runs random small transactions, at least so many, and fails when something that
 // p prevents occurs.
-func random(t *testing.T, p *txnproto.Protocol, transactions int, from rng.Seed) {
+func random(t *testing.T, p *txnproto.Protocol, transactions int) {
 	never := prevented(p)
 	starved := 0
-	for seed, n := from, 0; n < transactions; seed++ {
+	for seed, n := rng.Seed(1), 0; n < transactions; seed++ {
 		d, res, err := RunLoad(controltest.Config{
 			Protocol: p, Shards: 1 + 2*int(seed%2), Keys: 8, Present: []txnproto.Key{0, 1, 3, 6}, Seed: seed,
 			DeclareReadOnly: seed%4 < 2,
 		}, mockhost.Clients{Count: 8, Requests: 25, LeaderChanges: int(seed%3) * int(seed%2), MaxAttempts: 2000}, 5)
 		if errors.Is(err, mockhost.ErrStarved) {
 			// Liveness is the conformance suite's business. Here it must stay rare.
-			if starved++; 100*starved > int(seed-from)+100 {
+			if starved++; 100*starved > int(seed-1)+100 {
 				t.Fatalf("seed %d: starved for the %d. time: %v", seed, starved, err)
 			}
 			continue

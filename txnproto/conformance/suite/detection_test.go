@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/kernel/event"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/keymap"
 )
 
@@ -64,12 +65,17 @@ func TestRareFaultIsDetected(t *testing.T) {
 		func(_ *decorated, tx *txnproto.Txn) bool { return tx.ID%100 == 0 },
 		func(c *decorated, _ *txnproto.Txn) bool { return c.host.(txnproto.RandHost).Rand().Uint64n(100) == 0 },
 	} {
-		mustFail(t, decorate("2pl-waitdie", func(c *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
+		p := decorate("2pl-waitdie", func(c *decorated, tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 			if op.Kind == txnproto.Read && int(c.host.Shard()) == shard && rare(c, tx) {
 				return txnproto.Granted
 			}
 			return c.Controller.Access(tx, op)
-		}), "long run on hot rows", "isolation check FAILED")
+		})
+		x := explorerOf(p, property.DefaultSearch)
+		x.terse = shard > 0 // Shrinking takes most of the time, so only the first failure is shrunk.
+		if err := checkNamed(t, x, "long run on hot rows").run(); err == nil || !strings.Contains(err.Error(), "isolation check FAILED") {
+			t.Errorf("shard %d: got error %v, want an isolation violation", shard, err)
+		}
 	}
 }
 
@@ -178,7 +184,10 @@ func TestPrepareMayWaitForATimer(t *testing.T) {
 		c := sound.New(h, params)
 		return &commitWait{c, c.(txnproto.Recoverer), h, map[uint64]delayed{}}
 	}
-	Hold(t, &p, quickEffort)
+	conforms(t, &p)
+	if err := runCheck(t, &p, "interleavings of read skew, 2 shards"); err != nil {
+		t.Error(err)
+	}
 }
 
 // TestReadBeforeFinishIsDetected: a read that ignores a prepared writer would be correct if the host installed

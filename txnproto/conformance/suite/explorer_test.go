@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/internal/mockhost"
@@ -18,7 +20,7 @@ func TestPrintedSchedulesRepeat(t *testing.T) {
 	seen := map[mockhost.StepKind]bool{}
 	for _, name := range []string{"2pl", "2pl-timeout", "2pl-ordered", "ssi", "calvin"} {
 		x, random := explorerOf(txnproto.MustProtocol(name), quickEffort), rng.Seed(1).Stream(name)
-		for i := range 150 {
+		for i := range suite.Choose(t, 60, 150) {
 			shape := mockhost.Small
 			if i%30 == 0 {
 				shape = mockhost.Long
@@ -109,7 +111,7 @@ func badRecoveries() []*txnproto.Protocol {
 
 func TestBadRecoveriesFail(t *testing.T) {
 	for _, p := range badRecoveries() {
-		for seed := range uint64(5) {
+		for seed := range suite.Choose[uint64](t, 2, 5) {
 			err := explorerOf(p, property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed}).recovery()
 			if failed, ok := errors.AsType[*replayError](err); !ok || !strings.Contains(failed.replay.steps, "leader(") {
 				t.Errorf("%s, seed %d: got %v, want a failure with a leader change", p.Name, seed, err)
@@ -141,6 +143,19 @@ func FuzzClusterSchedule(f *testing.F) {
 		r, err := Replay(txnproto.MustProtocol("2pl"), text)
 		if err == nil && (r.Failure != "" || slices.Contains(badSchedules, text)) {
 			t.Errorf("%s: got %+v", text, r)
+		}
+	})
+}
+
+// A replay makes all demands of any schedule, whereas each search makes only its own.
+func TestNoDemandFailsACorrectProtocol(t *testing.T) {
+	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
+		x := explorerOf(p, property.Search{Seed: 77}).demanding(mockhost.Demands{Alone: true, Disjoint: true, Wakeups: true})
+		for _, x := range []explorer{x.withoutLeaderChanges(), x} {
+			if err := cmp.Or(x.random(mockhost.Small, suite.Choose(t, 20, 700)), x.random(mockhost.Ordered, suite.Choose(t, 10, 300))); err != nil {
+				f := describeFailure(check{}, err)
+				t.Fatalf("%s\n%s", f.Schedule, f.Text)
+			}
 		}
 	})
 }

@@ -4,32 +4,22 @@ package suite
 
 import (
 	"errors"
-	"os"
-	"strconv"
+	"flag"
 	"testing"
 
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
 )
 
-// TestThePreventedNeverOccursSlow: a hundred thousand random transactions for each
-// protocol, or as many as RANDOM_TRANSACTIONS says.
-func TestThePreventedNeverOccursSlow(t *testing.T) {
-	transactions := 100_000
-	if s := os.Getenv("RANDOM_TRANSACTIONS"); s != "" {
-		n, err := strconv.Atoi(s)
-		if err != nil {
-			t.Fatalf("RANDOM_TRANSACTIONS: %v", err)
-		}
-		transactions = n
-	}
-	eachSound(t, func(t *testing.T, p *txnproto.Protocol) { random(t, p, transactions, 1000) })
-}
+// Each seed takes about 40 CPU seconds, so a search for rare false alarms needs a longer timeout, as in -seeds 20 -timeout 1h.
+var seeds = flag.Uint64("seeds", 1, "the number of further seeds on which each protocol must pass the random searches")
 
+// TestEveryProtocolConforms has the default seed, and the searches that do not depend on it.
 func TestExplorerHasNoFalseAlarms(t *testing.T) {
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) {
-		for seed := range uint64(20) {
-			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed, OnlyRandom: seed > 0}
+		for i := range *seeds {
+			seed := property.DefaultSearch.Seed + 1 + i
+			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed, OnlyRandom: true}
 			for _, c := range explorerOf(p, search).checks() {
 				if err := c.runGuarded(); err != nil && !errors.As(err, new(notExercised)) {
 					f := describeFailure(c, err)

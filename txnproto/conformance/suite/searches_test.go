@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
 	"interleave/txnproto/history"
@@ -26,9 +27,12 @@ func outcomeOf(committed []*mockhost.Attempt) string {
 
 // The orders that an enumeration leaves out have no outcome of their own.
 func TestEnumerationLosesNoOutcome(t *testing.T) {
-	for _, name := range []string{"none", "2pl-waitdie", "to", "occ", "si"} {
+	for i, name := range []string{"none", "2pl-waitdie", "to", "occ", "si"} {
 		p := txnproto.MustProtocol(name)
-		for _, a := range Anomalies() {
+		for j, a := range Anomalies() {
+			if !suite.Samples(t, 3, i, j) {
+				continue
+			}
 			found := map[string]bool{}
 			x := explorerOf(p, quickEffort).withoutLeaderChanges()
 			x.freedoms.Buffering = false

@@ -5,14 +5,12 @@ package suite
 import (
 	"testing"
 
-	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance/property"
 )
 
-// TestEveryProtocolConformsSlow runs the suite as external modules do.
+// TestEveryProtocolConformsSlow runs every exhaustive search, and other random schedules than the default tests.
 func TestEveryProtocolConformsSlow(t *testing.T) {
-	search := property.DefaultSearch
-	search.Schedules /= suite.Choose(t, 4, 1)
+	search := property.Search{Schedules: 500, Seed: 0}
 	eachSound(t, func(t *testing.T, p *txnproto.Protocol) { Hold(t, p, search) })
 }

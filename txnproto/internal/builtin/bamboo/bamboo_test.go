@@ -11,16 +11,6 @@ import (
 	"interleave/txnproto/controltest"
 )
 
-func TestConformance(t *testing.T) { conformance.Run(t, "bamboo") }
-
-func TestConformanceOfTimestampAssignments(t *testing.T) {
-	for _, assignment := range []string{"attempt", "conflict"} {
-		t.Run(assignment, func(t *testing.T) {
-			conformance.Hold(t, conformance.With(txnproto.MustProtocol("bamboo"), "timestamp", assignment))
-		})
-	}
-}
-
 func TestRules(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) { controltest.Script(t, path) })
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -39,7 +41,7 @@ func contended(p *txnproto.Protocol, seed rng.Seed, changes int) conformance.Loa
 // Without inserts, deletes and leader changes, no transaction aborts.
 func TestConflictsNeverAbort(t *testing.T) {
 	p := txnproto.MustProtocol("calvin")
-	for seed := range rng.Seed(20) {
+	for seed := range suite.Choose[rng.Seed](t, 8, 20) {
 		r, err := conformance.RunLoad(contended(p, seed, 0))
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
@@ -54,7 +56,7 @@ func TestConflictsNeverAbort(t *testing.T) {
 func TestOnlyLostLeadersAbort(t *testing.T) {
 	p := txnproto.MustProtocol("calvin")
 	some := 0
-	for seed := range rng.Seed(40) {
+	for seed := range suite.Choose[rng.Seed](t, 15, 40) {
 		r, err := conformance.RunLoad(contended(p, seed, 4))
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

@@ -11,12 +11,9 @@ import (
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
-	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/schedule"
 )
-
-func TestConformance(t *testing.T) { conformance.Run(t, "maat") }
 
 func TestSchedules(t *testing.T) {
 	const none, second = "no aborts", "T2 aborted (empty-range)"

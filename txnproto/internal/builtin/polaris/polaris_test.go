@@ -5,13 +5,10 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
 )
-
-func TestConformance(t *testing.T) { conformance.Run(t, "polaris") }
 
 func TestRules(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) { controltest.Script(t, path) })

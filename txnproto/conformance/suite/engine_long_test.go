@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package suite
 
@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/testutil/suite"
 	"interleave/sim"
 	"interleave/sim/fuzz/fuzzer"
 	"interleave/txnproto"
@@ -79,7 +78,6 @@ var freedoms = []struct {
 }
 
 func TestExplorerMakesTheCallsOfTheEngine(t *testing.T) {
-	suite.SkipInSample(t)
 	const cases = 40
 	ofEngine := kindsOf(func(p *txnproto.Protocol) {
 		for n := 1; n <= cases; n++ {
