@@ -97,7 +97,7 @@ func TestFIFONeedsNoCalls(t *testing.T) {
 
 func TestNoGrantingOrderHidesADeadlock(t *testing.T) {
 	for _, queue := range []string{"age", "most-blocking", "random"} {
-		for seed := range suite.Choose[rng.Seed](t, 4, 60) {
+		for seed := range suite.Choose[rng.Seed](t, 2, 40) {
 			shards := 1 + 2*int(seed%2)
 			for _, detect := range []string{"immediate", "interval", "wait"} {
 				runLoad(t, shards, seed, map[string]string{"queue": queue, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms"})

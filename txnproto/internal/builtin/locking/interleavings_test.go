@@ -3,6 +3,7 @@ package locking
 import (
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -31,12 +32,15 @@ func op(kind txnproto.OpKind, k ...txnproto.Key) txnproto.Op {
 
 // Every interleaving of small programs is serializable, and nobody waits for ever.
 func TestEveryInterleaving(t *testing.T) {
-	for _, m := range members {
+	for j, m := range members {
 		p := txnproto.MustProtocol(m.protocol)
 		if p.Declares || m.protocol == "2pl-timeout" {
 			continue // programs here do not begin with locks, and no time passes between steps
 		}
 		for i, programs := range conflicts {
+			if !suite.Samples(t, 6, i, j) {
+				continue
+			}
 			for shards := 1; shards <= 2; shards++ {
 				if len(programs) > 2 && (shards > 1 || len(m.params) > 1) {
 					continue // too many interleavings

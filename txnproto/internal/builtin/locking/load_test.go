@@ -1,7 +1,6 @@
 package locking
 
 import (
-	"fmt"
 	"testing"
 
 	"interleave/internal/kernel/rng"
@@ -33,19 +32,11 @@ func checkAfter(t testing.TB) func(txnproto.ShardID, txnproto.Controller) {
 // Random clients on one and on several shards, with changes of leader: every
 // history is serializable, everything ends, and nothing stays locked.
 func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
-	for _, victim := range victimNames {
-		for _, detect := range []string{"immediate", "interval", "wait"} {
-			for _, shards := range []int{1, 3} {
-				t.Run(fmt.Sprintf("%s/%s/%d", victim, detect, shards), func(t *testing.T) {
-					for seed := range suite.Choose[rng.Seed](t, 2, 6) {
-						runLoad(t, shards, seed, map[string]string{
-							"victim": victim, "detect": detect, "detect-interval": "3ms", "detect-after": "2ms",
-							"update-lock": []string{"x", "u"}[seed%2],
-						})
-					}
-				})
-			}
-		}
+	for seed := range suite.Choose[rng.Seed](t, 30, 1200) {
+		runLoad(t, 1+int(seed%4), seed, map[string]string{
+			"victim": victimNames[seed%5], "update-lock": []string{"x", "u"}[(seed/15+seed/60)%2],
+			"detect": []string{"immediate", "interval", "wait"}[seed/5%3], "detect-interval": "3ms", "detect-after": "2ms",
+		})
 	}
 }
 
@@ -70,7 +61,7 @@ func checkCounters(t *testing.T, r conformance.Result, exact bool) {
 // of a cycle (here lock timeouts), some of what it finds is no longer true.
 func TestFalseDeadlocksAreCounted(t *testing.T) {
 	found := uint64(0)
-	for seed := range rng.Seed(20) {
+	for seed := range suite.Choose[rng.Seed](t, 6, 20) {
 		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: txnproto.MustProtocol("2pl"), Shards: 3, Keys: 6, Seed: seed, Present: []txnproto.Key{0, 1, 2, 3},
@@ -87,7 +78,7 @@ func TestFalseDeadlocksAreCounted(t *testing.T) {
 		found += r.Stats().FalseDeadlocks
 	}
 	if found == 0 {
-		t.Fatal("no false deadlock in 20 runs")
+		t.Fatal("no false deadlock in any run")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -22,7 +23,7 @@ func init() { txnproto.Register(writerShared) }
 
 // Blind writes and deletes of a few rows, among scans and inserts, leave no phantom and no pinned key.
 func TestWriterSharedIsSerializable(t *testing.T) {
-	for seed := range rng.Seed(40) {
+	for seed := range suite.Choose[rng.Seed](t, 16, 100) {
 		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
 				Protocol: writerShared, Shards: 1 + int(seed%2), Keys: 4, Present: []txnproto.Key{0, 3}, Seed: seed, After: checkAfter(t),

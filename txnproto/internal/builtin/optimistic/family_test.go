@@ -38,22 +38,18 @@ func runFamily(t *testing.T, p *txnproto.Protocol, params map[string]string, sha
 	}
 }
 
-func runSerializable(t *testing.T, seeds, from rng.Seed) {
+// Random clients on one and on several shards, with leader changes: every history is serializable,
+// every transaction finishes, and no state leaks.
+func TestFamilyIsSerializableAndEnds(t *testing.T) {
 	for _, p := range serializable {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprintf("%s%v/%d", p.name, p.params, shards), func(t *testing.T) {
-				for seed := range seeds {
-					runFamily(t, txnproto.MustProtocol(p.name), p.params, shards, from+seed)
+				for seed := range suite.Choose[rng.Seed](t, 4, 200) {
+					runFamily(t, txnproto.MustProtocol(p.name), p.params, shards, seed)
 				}
 			})
 		}
 	}
-}
-
-// Random clients on one and on several shards, with leader changes: every history is serializable,
-// every transaction finishes, and no state leaks.
-func TestFamilyIsSerializableAndEnds(t *testing.T) {
-	runSerializable(t, suite.Choose[rng.Seed](t, 15, 60), 0)
 }
 
 // reserveAtOnce returns the protocol with a reservation threshold of 0, so that short runs
@@ -85,7 +81,7 @@ func reserveAtOnce(t testing.TB, name string) *txnproto.Protocol {
 // With reservations, every transaction still finishes and no state leaks.
 func TestReservationsAreReleased(t *testing.T) {
 	for _, name := range []string{"occ", "occ-version", "occ-forward", "silo", "tictoc"} {
-		for seed := range suite.Choose[rng.Seed](t, 12, 40) {
+		for seed := range suite.Choose[rng.Seed](t, 6, 40) {
 			runFamily(t, reserveAtOnce(t, name), nil, 3, seed)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/kernel/rng"
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -16,7 +17,7 @@ import (
 func TestRandomRunsAreSerializableAndEnd(t *testing.T) {
 	for _, shards := range []int{1, 3} {
 		t.Run(fmt.Sprint(shards), func(t *testing.T) {
-			for seed := range rng.Seed(60) {
+			for seed := range suite.Choose[rng.Seed](t, 8, 300) {
 				runLoad(t, shards, seed)
 			}
 		})

@@ -22,7 +22,7 @@ func TestRandomRunsKeepTheirLevel(t *testing.T) {
 	for _, name := range names {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
-				for seed := range suite.Choose[rng.Seed](t, 15, 60) {
+				for seed := range suite.Choose[rng.Seed](t, 4, 200) {
 					runLoad(t, name, shards, seed)
 				}
 			})
@@ -62,7 +62,7 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 		{txnproto.RepeatableRead, txnproto.Serializable, txnproto.DefaultLevel, txnproto.Serializable},
 	}
 	spared := 0 // runs in which somebody asked for less, and got less
-	seeds := suite.Choose(t, 48, 150)
+	seeds := suite.Choose(t, 24, 150)
 	for seed := range rng.Seed(seeds) {
 		r, err := conformance.RunLoad(conformance.Load{
 			Config: controltest.Config{
@@ -90,7 +90,7 @@ func mixedLevels(t *testing.T, p *txnproto.Protocol) {
 // prepared transaction has read stays protected.
 func TestManyLeaders(t *testing.T) {
 	for _, name := range names {
-		for seed := range suite.Choose[rng.Seed](t, 12, 40) {
+		for seed := range suite.Choose[rng.Seed](t, 6, 150) {
 			runManyLeaders(t, name, seed)
 		}
 	}

@@ -21,7 +21,7 @@ func TestRandomRunsFollowTimestamps(t *testing.T) {
 	for _, name := range names {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprint(name, "/", shards), func(t *testing.T) {
-				for seed := range suite.Choose[rng.Seed](t, 20, 60) {
+				for seed := range suite.Choose[rng.Seed](t, 8, 300) {
 					runLoad(t, name, shards, seed)
 				}
 			})
@@ -109,7 +109,7 @@ func noneLeft(t *testing.T, seed rng.Seed, c *to, store txnproto.Store) {
 func TestWritesAreSkipped(t *testing.T) {
 	for name, thomas := range map[string]bool{"to": false, "to-thomas": true} { // order: each by itself
 		skipped, late := uint64(0), 0
-		for seed := range rng.Seed(20) {
+		for seed := range suite.Choose[rng.Seed](t, 6, 20) {
 			r, err := conformance.RunLoad(conformance.Load{
 				Config:  controltest.Config{Protocol: txnproto.MustProtocol(name), Shards: 2, Keys: 12, Seed: seed},
 				Clients: 8, Requests: 20,
@@ -135,7 +135,7 @@ func TestWritesAreSkipped(t *testing.T) {
 
 // Without leader changes, a read-only transaction never aborts under mvto.
 func TestReadsNeverAbort(t *testing.T) {
-	for seed := range rng.Seed(20) {
+	for seed := range suite.Choose[rng.Seed](t, 6, 20) {
 		r, err := conformance.RunLoad(conformance.Load{
 			Config:  controltest.Config{Protocol: txnproto.MustProtocol("mvto"), Shards: 2, Keys: 6, Present: []txnproto.Key{0, 1, 2}, Seed: seed},
 			Clients: 8, Requests: 20,

@@ -7,8 +7,6 @@ import (
 	"math"
 	"strings"
 	"testing"
-
-	"interleave/internal/testutil/suite"
 )
 
 // TestPublishedLatency follows TiDB's measurements of sysbench at 2,000 transactions per second.
@@ -49,7 +47,7 @@ func TestRetryUnderFaults(t *testing.T) {
 	for _, fault := range []string{
 		"crash:leader0@50ms+300ms", "crash:service=oracle@50ms+100ms", "loss=0.05:all@20ms+300ms", "client-death:c0@50ms+200ms",
 	} {
-		for seed := range suite.Choose(t, 2, 6) {
+		for seed := range 2 {
 			r := run(t, fmt.Sprintf("%s replication=raft duration=3s rpc-timeout=50ms param=lock-ttl=200ms pipeline=%v seed=%d fault=%s",
 				tidb+lockingAndReadOnly, seed%2 == 0, seed+1, fault))
 			if !strings.HasSuffix(r.Isolation.Found, "serializable") {

@@ -3,6 +3,8 @@ package spanner_test
 import (
 	"fmt"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 const oneRow = "replication=quorum distribution=uniform clients=16 ops=1 requests=400 extend=none read=0 "
@@ -44,7 +46,7 @@ func TestBlindWritesAcrossLeaderChanges(t *testing.T) {
 	const mix = "replication=raft distribution=uniform clients=12 keys=6 shards=3 duration=1s election-timeout=30ms rpc-timeout=100ms " +
 		"classes=blind:8:ops=2,update=0.8,delete=0.2;rmw:2:ops=2,rmw=1;reader:1:ops=2,read=0.5,scan=0.5 " +
 		"fault=crash:leader0@100ms+100ms,crash:leader1@350ms+100ms,crash:leader2@600ms+100ms "
-	for seed := range 6 {
+	for seed := range suite.Choose(t, 2, 6) {
 		r := mustPass(t, mix+fmt.Sprintf("seed=%d read-path=%s", seed+1, []string{"lease", "follower"}[seed%2]))
 		if r.Resources.Elections == 0 {
 			t.Errorf("no leader change: %s", r.Command)
