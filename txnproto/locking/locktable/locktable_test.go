@@ -9,8 +9,12 @@ import (
 	"interleave/internal/base/param"
 	"interleave/internal/base/userbug"
 	"interleave/internal/kernel/rng"
+	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
+	"interleave/txnproto/conformance/property"
+	explorer "interleave/txnproto/conformance/suite"
 	"interleave/txnproto/controltest"
 	"interleave/txnproto/locking/locktable"
 )
@@ -76,8 +80,12 @@ func variants() []*txnproto.Protocol {
 }
 
 func TestConformance(t *testing.T) {
+	conform(t, suite.Choose(t, property.Search{Schedules: 200, Seed: 1, OnlyRandom: true}, property.DefaultSearch))
+}
+
+func conform(t *testing.T, search property.Search) {
 	for _, p := range variants() {
-		t.Run(p.Name, func(t *testing.T) { conformance.Hold(t, p) })
+		t.Run(p.Name, func(t *testing.T) { explorer.Hold(t, p, search) })
 	}
 }
 

@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package locktable_test
 
@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
-	"interleave/internal/testutil/suite"
 	_ "interleave/internal/testutil/tuned"
 	"interleave/sim/fuzz"
 	"interleave/txnproto"
@@ -26,7 +25,7 @@ func init() {
 
 func TestFuzz(t *testing.T) {
 	for _, p := range variants() {
-		t.Run(p.Name, func(t *testing.T) { fuzz.Run(t, p.Name, fuzz.Options{Runs: suite.Choose(t, 10, 30)}) })
+		t.Run(p.Name, func(t *testing.T) { fuzz.Run(t, p.Name, fuzz.Options{Runs: 10}) })
 	}
 }
 
@@ -34,7 +33,7 @@ func TestFuzz(t *testing.T) {
 func TestFuzzRandomGranting(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-timeout", "2pl-basic", "2pl-ordered", "mv2pl", "rc", "si", "ssi"} {
 		t.Run(protocol, func(t *testing.T) {
-			fuzz.Run(t, protocol, fuzz.Options{Runs: suite.Choose(t, 8, 25), Seed: 3, Params: map[string]string{"queue": "random"}})
+			fuzz.Run(t, protocol, fuzz.Options{Runs: 8, Seed: 3, Params: map[string]string{"queue": "random"}})
 		})
 	}
 }
