@@ -1,7 +1,6 @@
 package workloads
 
 import (
-	"maps"
 	"strings"
 	"testing"
 
@@ -68,14 +67,22 @@ func played(t *testing.T, w txnproto.Workload, clients, n int) (d *database, end
 	for c := range clients {
 		gens = append(gens, w.Generator(rng.Seed(3), "client/"+string(rune('a'+c)), txnproto.ClientID(c)))
 	}
+	var committed []txnproto.Op
 	for i := range n {
 		p := gens[i%clients].Next(nil)
-		before := maps.Clone(d.changed)
-		_, end, _ := run(t, p, d, 1, false)
+		ops, end, _ := run(t, p, d, 1, false)
 		ended[p.Class()]++
-		if end == txnproto.StepRollback {
-			rolledBack++
-			d.changed = before
+		if end == txnproto.StepCommit {
+			committed = append(committed, ops...)
+			continue
+		}
+		// Rollbacks are rare, so repeating all writes is cheaper than a copy before each transaction.
+		rolledBack++
+		clear(d.changed)
+		for _, op := range committed {
+			if op.Kind.Writes() {
+				d.do(op)
+			}
 		}
 	}
 	return d, ended, rolledBack

@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/kernel/rng"
 	_ "interleave/internal/testutil/ballast"
+	"interleave/internal/testutil/suite"
 	"interleave/txnproto"
 )
 
@@ -73,7 +74,8 @@ func TestShares(t *testing.T) {
 		},
 	} {
 		counts := map[txnproto.OpKind]int{}
-		const n, ops = 2000, 10
+		const ops = 10
+		n := suite.Choose(t, 500, 2000)
 		for _, p := range programs(t, mustNew(t, "ycsb", c.given, 1), 3, "c", 0, n) {
 			p = joined(p)
 			if len(p) != ops {

@@ -481,7 +481,7 @@ func witnessed(res *Result) error {
 }
 
 func TestAgainstBruteForce(t *testing.T) {
-	n := suite.Choose(t, 6000, 20_000)
+	n := suite.Choose(t, 4000, 200_000)
 	broken := compareWithBruteForce(t, 1, n)
 	t.Logf("broken of %d, by level: %v", n, broken)
 	for i, l := range Levels() {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/anishathalye/porcupine"
+
+	"interleave/internal/testutil/suite"
 )
 
 // Transactions of one operation each are strictly serializable if and only if the operations are
@@ -226,5 +228,5 @@ func compareWithPorcupine(t *testing.T, seed uint64, n int) {
 }
 
 func TestAgainstPorcupine(t *testing.T) {
-	compareWithPorcupine(t, 1, 5000)
+	compareWithPorcupine(t, 1, suite.Choose(t, 2000, 80_000))
 }

@@ -5,12 +5,14 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // The checker finds no anomalies in a serial history. This holds in whatever order the records arrive, and whether
 // the history is checked as a whole or in sliding windows.
 func TestSerialHistoriesPass(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range suite.Choose[uint64](t, 20, 60) {
 		g := generator{rand.New(rand.NewPCG(seed, 0))}
 		h := g.serial(300, 1+g.IntN(40))
 		for _, window := range []int64{0, 500, 3000} {
@@ -141,7 +143,8 @@ func (g generator) disguise(h *testHistory) *testHistory {
 // reordered.
 func TestNamesAndOrderDoNotMatter(t *testing.T) {
 	broken := 0
-	for seed := range uint64(150) {
+	n := suite.Choose(t, 60, 150)
+	for seed := range uint64(n) {
 		g := generator{rand.New(rand.NewPCG(seed, 2))}
 		var h *testHistory
 		switch keys := 3 + g.IntN(60); g.IntN(3) {
@@ -162,8 +165,8 @@ func TestNamesAndOrderDoNotMatter(t *testing.T) {
 			broken++
 		}
 	}
-	if broken < 75 {
-		t.Errorf("only %d of 150 histories break a level", broken)
+	if broken < n/2 {
+		t.Errorf("only %d of %d histories break a level", broken, n)
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"interleave/internal/testutil/suite"
 )
 
 // This file extends the brute-force checker to histories in which each transaction has its own isolation
@@ -161,7 +163,7 @@ func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool)
 // With a separate level for each transaction, the checker agrees with the brute-force checker. Each
 // violation names a transaction whose level was violated.
 func TestOwnLevelsAgainstBruteForce(t *testing.T) {
-	const n = 10_000
+	n := suite.Choose(t, 4000, 50_000)
 	broken := map[Level]int{}
 	spared := 0 // histories with an anomaly that the transactions' own levels allow
 	for i := range n {

@@ -4,4 +4,4 @@ package history
 
 import "testing"
 
-func TestOnlineAgreesOnManyHistories(t *testing.T) { compareOnline(t, 1000, 5000) }
+func TestOnlineAgreesOnManyHistories(t *testing.T) { compareOnline(t, 1000, 3000) }

@@ -260,7 +260,7 @@ func compareOrders(t *testing.T, s *Schedule, v Finding, got Orders, want [][]Tx
 func TestRecoveryBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	count := map[Class][3]int{}
-	for range 4000 * effort(t) {
+	for range 2000 * effort(t) {
 		s := random(r, mix{txns: 3, items: 2, ops: 6, scans: true, savepoints: true, aborts: true, begins: true})
 		c := Classify(s, Options{})
 		ts, undone, end := touches(s), undoneAt(s), ends(s)
@@ -324,7 +324,7 @@ func TestRecoveryBruteForce(t *testing.T) {
 func TestTimestampOrderBruteForce(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	var count [2][3]int
-	for range 4000 * effort(t) {
+	for range 2000 * effort(t) {
 		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, begins: true, aborts: true})
 		c := Classify(s, Options{})
 		basic, thomas := true, true

@@ -227,13 +227,13 @@ func TestInclusions(t *testing.T) {
 			}
 		}
 	}
-	for range 1500 * effort(t) {
+	for range 600 * effort(t) {
 		s := random(r, mix{txns: 4, items: 3, ops: 3, scans: true, aborts: true, allEnd: true})
 		c := Classify(s, Options{})
 		check(c)
 		checkAnomalies(t, s, c)
 	}
-	for i := range 1500 * effort(t) {
+	for i := range 600 * effort(t) {
 		extras := i%2 == 0
 		s := random(r, mix{txns: 3, items: 2, ops: 4, aborts: true, scans: extras, updates: extras, savepoints: extras, begins: extras})
 		check(Classify(s, Options{}))

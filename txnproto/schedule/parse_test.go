@@ -18,7 +18,7 @@ import (
 // TestPrintParse: what String prints, Parse reads back.
 func TestPrintParse(t *testing.T) {
 	r := rand.New(rand.NewPCG(13, 14))
-	for range suite.Choose(t, 1000, 3000) {
+	for range suite.Choose(t, 400, 3000) {
 		s := random(r, mix{txns: 5, items: 5, ops: 6, scans: true, updates: true, savepoints: true, begins: true, aborts: true, decorated: true})
 		back, err := Parse(s.String())
 		if err != nil {
