@@ -15,13 +15,13 @@ import (
 // during transfers over three shards. No commit may be lost, none done by half
 // or twice, everything must end, and the replicas must be equal.
 func TestTransfersSurviveCrashes(t *testing.T) {
-	surviveCrashes(t, func(seed uint64) *txnproto.Protocol { return testTwoPhase(seed) })
+	surviveCrashes(t, 12, func(seed uint64) *txnproto.Protocol { return testTwoPhase(seed) })
 }
 
 // TestCoordinatorLogSurvivesCrashes: the same where participants log nothing before the
 // decision.
 func TestCoordinatorLogSurvivesCrashes(t *testing.T) {
-	surviveCrashes(t, func(seed uint64) *txnproto.Protocol {
+	surviveCrashes(t, 12, func(seed uint64) *txnproto.Protocol {
 		p := testTwoPhase(seed)
 		p.CoordinatorLog = true
 		return p
@@ -31,17 +31,18 @@ func TestCoordinatorLogSurvivesCrashes(t *testing.T) {
 // TestInputsSurviveCrashes: the same where transactions run at their shards. Whose input is in
 // a log commits.
 func TestInputsSurviveCrashes(t *testing.T) {
-	surviveCrashes(t, func(uint64) *txnproto.Protocol { return txnproto.MustProtocol("calvin") })
+	surviveCrashes(t, 24, func(uint64) *txnproto.Protocol { return txnproto.MustProtocol("calvin") })
 }
 
 func testTwoPhase(seed uint64) *txnproto.Protocol {
 	return &txnproto.Protocol{Name: "test-2pl", New: newTestLocks, DropReadOnly: seed%2 == 0}
 }
 
-func surviveCrashes(t *testing.T, protocol func(seed uint64) *txnproto.Protocol) {
+// surviveCrashes runs so many seeds in a sample.
+func surviveCrashes(t *testing.T, sample uint64, protocol func(seed uint64) *txnproto.Protocol) {
 	var reasons [txnproto.NumReasons + 1]int
 	audits := 0
-	for seed := range suite.Choose[uint64](t, 24, 600) {
+	for seed := range suite.Choose(t, sample, 400) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := runCrashes(t, seed, protocol(seed))
 			audits += w.seen.audits

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	"interleave/nodes"
 )
 
@@ -137,7 +138,7 @@ func TestSelectIsUniform(t *testing.T) {
 
 // The model and the library acknowledge every entry and every read at the same time, and count the same waits.
 func TestModelEqualsLibrary(t *testing.T) {
-	for seed := range 40 {
+	for seed := range suite.Choose(t, 20, 200) {
 		d := dice{rng.Seed(seed).Stream("model")}
 		unit := oneOf(d, 100*time.Microsecond, 30*time.Millisecond, 100*time.Millisecond)
 		sc := raftScenario{

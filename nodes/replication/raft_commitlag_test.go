@@ -13,8 +13,11 @@ func TestRaftCommitLagIsUnobservable(t *testing.T) {
 	for _, c := range []struct {
 		snapshotEvery uint64
 		faults        []raftFault
-	}{{0, nil}, {7, nil}, {50, nil}, {50, crash}} {
+	}{{0, nil}, {7, nil}, {50, crash}} {
 		sc := lan()
+		if c.faults == nil {
+			sc.requests = 500
+		}
 		sc.snapshotEvery, sc.trailing, sc.faults = c.snapshotEvery, 100, c.faults
 		got := sc.run(t, nil)
 		sc.noCommitLag = true

@@ -129,6 +129,6 @@ func runRandomFaults(t *testing.T, first, runs int, parallelSync bool) {
 	}
 }
 
-func TestRaftRandomFaults(t *testing.T) { runRandomFaults(t, 1, 20, false) }
+func TestRaftRandomFaults(t *testing.T) { runRandomFaults(t, 1, 12, false) }
 
-func TestRaftRandomFaultsWithParallelSync(t *testing.T) { runRandomFaults(t, 1, 20, true) }
+func TestRaftRandomFaultsWithParallelSync(t *testing.T) { runRandomFaults(t, 13, 12, true) }

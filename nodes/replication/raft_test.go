@@ -103,32 +103,11 @@ func snappy() raftScenario {
 	return sc
 }
 
-func TestRaftSnapshots(t *testing.T) {
-	res := snappy().run(t, nil)
-	if res.stats.Snapshots == 0 {
-		t.Error("no snapshot was written")
-	}
-	if res.transfers == 0 {
-		t.Error("no node was sent a snapshot")
-	}
-}
-
 func TestRaftSingleReplicaCrash(t *testing.T) {
 	sc := faulty()
 	sc.replicas = 1
 	if res := sc.run(t, nil); res.stats.Leaderless == 0 {
 		t.Error("the scenario's crashes did nothing")
-	}
-}
-
-func TestRaftFilesAndMemoryAgree(t *testing.T) {
-	for name, sc := range map[string]raftScenario{"lan": lan(), "snappy": snappy()} {
-		memory := sc.run(t, nil)
-		sc.dir = t.TempDir()
-		files := sc.run(t, nil)
-		if memory.digest != files.digest {
-			t.Errorf("%s: digest %s in memory, %s on files", name, memory.digest, files.digest)
-		}
 	}
 }
 
@@ -147,13 +126,17 @@ func TestRaftCatchesUpFarAway(t *testing.T) {
 }
 
 // TestRaftAnyOrder holds the claim that every stimulus comes out the same in any
-// order: with the library's goroutines running at once, the digest stays.
+// order: with the library's goroutines running at once, the digest stays. The second run also keeps
+// its logs and snapshots in files, which must change nothing either.
 func TestRaftAnyOrder(t *testing.T) {
 	for name, sc := range map[string]raftScenario{"lan": lan(), "snappy": snappy()} {
 		plain := sc.run(t, nil)
-		sc.shuffle = true
+		if sc.snapshotEvery > 0 && (plain.stats.Snapshots == 0 || plain.transfers == 0) {
+			t.Errorf("%s: %d snapshots were written and %d sent, want some of each", name, plain.stats.Snapshots, plain.transfers)
+		}
+		sc.shuffle, sc.dir = true, t.TempDir()
 		if shuffled := sc.run(t, nil); shuffled.digest != plain.digest {
-			t.Errorf("%s: digest %s, and %s shuffled", name, plain.digest, shuffled.digest)
+			t.Errorf("%s: digest %s, and %s shuffled and on files", name, plain.digest, shuffled.digest)
 		}
 	}
 }

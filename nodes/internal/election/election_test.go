@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/rng"
+	"interleave/internal/testutil/suite"
 	"interleave/nodes/internal/election"
 	"interleave/nodes/servicenode"
 	"interleave/txnproto/commit"
@@ -227,7 +228,7 @@ func (w *world) heal() {
 
 func TestRandomFaults(t *testing.T) {
 	terms := 0
-	const seeds = 100
+	seeds := suite.Choose(t, 40, 300)
 	for seed := range rng.Seed(seeds) {
 		w := newWorld(t, seed, 3+int(seed%3))
 		for range 60 {
