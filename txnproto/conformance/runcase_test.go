@@ -64,11 +64,15 @@ func explore(t *testing.T, protocol string, shards int, programs [][]txnproto.Op
 	return runs, commits, err
 }
 
-func exploreAll(t *testing.T, protocols ...string) {
-	for _, protocol := range protocols {
+// exploreAll runs the cases that have so many programs. Every interleaving must be serializable, and no program may wait for ever.
+func exploreAll(t *testing.T, programs int) {
+	for _, protocol := range []string{"2pl", "to", "occ", "occ-parallel", "occ-forward", "silo", "tictoc"} {
 		for _, s := range small {
+			if len(s.programs) != programs {
+				continue
+			}
 			for _, shards := range []int{1, 2} {
-				if shards > 1 && len(s.programs) > 2 {
+				if shards > 1 && programs > 2 {
 					continue // too many interleavings
 				}
 				runs, commits, err := explore(t, protocol, shards, s.programs)

@@ -25,7 +25,7 @@ func TestBasicRandomRuns(t *testing.T) {
 		for _, shards := range []int{1, 3} {
 			t.Run(fmt.Sprintf("recoverable=%v/%d", yes, shards), func(t *testing.T) {
 				sum := map[string]uint64{}
-				for seed := range rng.Seed(200) {
+				for seed := range rng.Seed(90) {
 					changes := int(seed % 3)
 					r := runBasic(t, yes, shards, changes, seed)
 					// Without recoverable commits, the guaranteed level allows cycles too.

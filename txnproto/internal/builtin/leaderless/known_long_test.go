@@ -1,4 +1,4 @@
-//go:build slow
+//go:build long
 
 package leaderless_test
 
