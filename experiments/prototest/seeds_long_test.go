@@ -4,6 +4,7 @@ package prototest
 
 import (
 	"errors"
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,6 +21,10 @@ import (
 	_ "interleave/txnproto/protocols"
 )
 
+// The seeds start at 0, which is not the default of simulate test. Each takes about three CPU minutes, so a search for rare
+// false alarms needs a longer timeout, as in -seeds 20 -timeout 2h.
+var seeds = flag.Uint64("seeds", 1, "the number of seeds on which each protocol must pass")
+
 func TestMain(m *testing.M) {
 	defer external.Close()
 	m.Run()
@@ -33,8 +38,6 @@ func TestBuiltInProtocolsPassOnEverySeed(t *testing.T) {
 		}
 	}
 }
-
-// The files take over an hour of CPU time. As three tests, each has its own timeout and its own entry in the test cache.
 
 func TestStartersPassOnEverySeed(t *testing.T) {
 	needs(t, "python3", "javac", "c++")
@@ -109,7 +112,7 @@ func writeStarters(t *testing.T) (paths []string) {
 func passesOnEverySeed(t *testing.T, p *txnproto.Protocol, scope property.Scope, properties ...string) {
 	t.Run(p.Name, func(t *testing.T) {
 		t.Parallel()
-		for seed := range uint64(20) {
+		for seed := range *seeds {
 			search := property.Search{Schedules: property.DefaultSearch.Schedules, Seed: seed, OnlyRandom: seed > 0, Scope: scope}
 			for _, name := range properties {
 				test := Test{Protocol: p, Only: name, Search: search, Engine: sim.Run, Progress: func(string) {}}
