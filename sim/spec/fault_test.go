@@ -140,9 +140,10 @@ func TestLengthsIncludeTheFaults(t *testing.T) {
 		}
 	}
 	for settings, want := range map[string]string{
-		"crash=n1@2s+2s duration=1s":         "duration: 1s ends the run before the fault crash:n1@2s+2s: want 9s, or no duration",
-		"fault=pause:n1@10ms+1s warmup=50ms": "warmup: 50ms includes the fault pause:n1@10ms+1s, which would not be measured: want at most 10ms",
-		"crash=n1@2h":                        "max-virtual-time: 1h ends the run before the fault",
+		"crash=n1@2s+2s duration=1s":                        "duration: 1s ends the run before the fault crash:n1@2s+2s: want 9s, or no duration",
+		"fault=pause:n1@10ms+1s warmup=50ms version=0.12.0": "warmup: 50ms includes the fault",
+		"fault=pause:n1@10ms+1s warmup=50ms":                "warmup: 50ms includes the fault pause:n1@10ms+1s, which would not be measured: want at most 10ms",
+		"crash=n1@2h":                                       "max-virtual-time: 1h ends the run before the fault",
 	} {
 		if _, err := expandSweep(settings); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", settings, err, want)

@@ -35,6 +35,7 @@ import (
 	"sync"
 
 	"interleave/internal/base/message"
+	"interleave/internal/base/semver"
 	"interleave/sim/spec/provenance"
 	"interleave/sim/spec/testbed"
 )
@@ -228,8 +229,8 @@ func (s *Spec) validate(runs []Run) error {
 		if err := validateRun(&runs[i], &s.workloads); err != nil {
 			return err
 		}
-		// Earlier releases accepted such lengths, and their specs must still open.
-		if err := runs[i].checkFaultsMeasured(); err != nil && s.given.version() == currentRelease() {
+		// Releases up to 0.11.0 accepted such lengths, and their specs must still open.
+		if err := runs[i].checkFaultsMeasured(); err != nil && semver.Compare(s.given.version(), "0.11.0") > 0 {
 			return err
 		}
 	}
