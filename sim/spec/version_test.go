@@ -53,7 +53,7 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 					t.Errorf("%s: no longer %s", release, line)
 				}
 			}
-			if noted := len(s.Notes()) > 0; noted != (release != currentRelease()) {
+			if noted := len(s.Notes()) > 0; noted != (semver.Compare(release, "0.12.0") < 0) { // No default has changed since.
 				t.Errorf("%s: notes %q", release, s.Notes())
 			}
 		}

@@ -16,7 +16,7 @@ import (
 )
 
 // publishedRelease is the release whose README, manual and examples must keep working.
-const publishedRelease = "0.11.0"
+const publishedRelease = "0.12.0"
 
 // A knownBreak is a command in the manual of publishedRelease that no longer works.
 type knownBreak struct {

@@ -27,3 +27,13 @@ func checkStoredAutomaticSeeds(t *testing.T, dir string) {
 	wantOutput(t, "report "+dir, exitOK, rows...)
 	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "24 runs reproduced")
 }
+
+// The run files have no rows, so the report must take their names and colours from the directory's spec.
+func checkStoredRows(t *testing.T, dir string) {
+	stored := fileText(t, filepath.Dir(dir)+"/results-rows.json")
+	if colours := jsonValues(t, stored)[".runs[].row.colour"]; len(colours) != 2 {
+		t.Fatalf("the stored rows have the colours %v, want two", colours)
+	}
+	wantValues(t, stored, stdoutOf(t, "report", dir, "--format", "json"), ".runs[]")
+	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "2 runs reproduced")
+}
