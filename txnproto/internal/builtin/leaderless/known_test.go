@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"interleave/internal/testutil/suite"
-	_ "interleave/internal/testutil/tuned"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
