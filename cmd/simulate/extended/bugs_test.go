@@ -6,9 +6,12 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"interleave/experiments/prototest"
 	"interleave/txnproto"
+	"interleave/txnproto/conformance/property"
 )
 
 func registerBuggy() {
@@ -20,6 +23,9 @@ func registerBuggy() {
 		New:        func(h txnproto.Host, p txnproto.Params) txnproto.Controller { return &buggy{h, p.Choice("bug")} },
 	})
 }
+
+// endOfLoop is closed when the bug "loops" may return.
+var endOfLoop <-chan struct{}
 
 type buggy struct {
 	host txnproto.Host
@@ -41,9 +47,7 @@ func (c *buggy) Access(tx *txnproto.Txn, _ *txnproto.Op) txnproto.Answer {
 			return txnproto.Abort(txnproto.NoWait)
 		}
 	case "loops":
-		for c.bug != "" {
-			time.Sleep(time.Millisecond)
-		}
+		<-endOfLoop
 	}
 	return txnproto.Granted
 }
@@ -78,15 +82,33 @@ func TestBugsInGo(t *testing.T) {
 	p.blames(1, "test buggy --param bug=random --only determinism", "two identical runs differ")
 }
 
-func TestEndlessLoopInGo(t *testing.T) {
-	t.Parallel()
-	program{t, t.TempDir(), "buggy"}.blames(1, "test buggy --param bug=loops", "(*buggy).Access (bugs_test.go:", "has not returned for 10s")
-}
-
 func TestTestOfRegisteredProtocols(t *testing.T) {
 	p := program{t, t.TempDir(), ""}
 	p.run(0, words("test 2pl-nowait"), "skipped starvation it can abort the oldest request", "skipped wakeups no transaction waits", "2pl-nowait passes 17 properties")
 	p.run(0, words("test spanner"), "skipped wakeups a system needs the whole cluster", "spanner passes 2 properties")
 	p.run(2, words("test 2pl --only speed"), `only: "speed" is not a property: want one of single-transaction,`)
 	p.run(2, words("test 2pl --param victim=me"), "victim")
+}
+
+// The test runs in this process, on the virtual clock of package synctest.
+func TestEndlessLoopInGo(t *testing.T) {
+	registerBuggy()
+	synctest.Test(t, func(t *testing.T) {
+		endOfLoop = t.Context().Done()
+		test := prototest.Test{
+			Protocol: txnproto.MustProtocol("buggy"), Params: map[string]string{"bug": "loops"},
+			Search: property.DefaultSearch, Progress: func(string) {},
+		}
+		report, err := test.Run(t.Context(), func(prototest.Result) {})
+		if err != nil || report.Passed {
+			t.Fatalf("got %+v (%v), want a failure", report, err)
+		}
+		first, last := report.Properties[0].Detail, report.Properties[len(report.Properties)-1].Detail
+		if !strings.Contains(first, "(*buggy).Access (bugs_test.go:") || !strings.Contains(first, "has not returned for 10s") {
+			t.Errorf("got %q, want the method that hangs", first)
+		}
+		if !strings.Contains(last, "the protocol hangs") {
+			t.Errorf("got %q, want the later properties to be skipped", last)
+		}
+	})
 }

@@ -47,6 +47,10 @@ func init() {
 
 const quickly = " --schedules 1 --waive fuzz,random-runs,larger-schedules,recovery --shards 1"
 
+// allTimestamps is the declaration with which loading a file starts only one child. Otherwise, a second child first probes for
+// timestamps that the file uses without declaring them.
+const allTimestamps = `timestamps="per-attempt"`
+
 func confined(t *testing.T) program {
 	needs(t, "python3", "javac", "c++")
 	if err := sandbox.Check(); err != nil {
@@ -134,9 +138,9 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 	p.run(1, words("test class/py/probe.py --format csv"+quickly), "reached [read, list, variable, write, connect, signal, inspect, data, scratch]")
 }
 
-// Package external tests the limit on pending messages and timers. Here, the time limit of a call could expire first.
 func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 	p := confined(t)
+	p.edit("mine.py", `timestamps="per-request"`, allTimestamps)
 	want := map[string]string{}
 	for student, c := range map[string][2]string{
 		"detached": {"if os.fork() == 0: os.setsid(); time.sleep(600)\n        raise ValueError('x')", "ValueError: x"},
@@ -158,6 +162,30 @@ func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 	}
 	p.wantFile("grades/feedback/compiler.txt", "exhausted its 1.0 GB")
 	eventually(t, "the end of all processes", func() bool { return p.remains() == nil })
+}
+
+// The simulator keeps a submission's pending messages and timers, which may take a quarter of its 1.0 GB. Each submission queues
+// about 260 MB in one call, and reports an error of its own if nothing has stopped it by then.
+func TestPendingEventsExhaustASubmissionsMemory(t *testing.T) {
+	p := confined(t)
+	p.edit("mine.py", `timestamps="per-request"`, allTimestamps)
+	p.put("class/sender.py", p.read("mine.py"), "class/timers.cpp", "#include <cstdio>\n"+`int main() {
+		std::puts("interleave 1\ntimestamps per-attempt\nready");
+		std::fflush(stdout);
+		for (long i = 0; i < 1020000; i++) std::printf("after %ld 1\n", i);
+		std::puts("error nothing has stopped it");
+	}`)
+	p.edit("class/sender.py", "    def finish", "    def receive(self, shard, numbers): pass\n    def finish", "        queue = self", `        if self.shards > 1:
+            [channel] = [o for o in __import__("gc").get_objects() if type(o).__name__ == "Channel"]
+            for _ in range(3250): channel.write_to_pipe(b"send %d" % (not self.shard) + b" 1" * 9999 + b"\n")
+            raise ValueError("nothing has stopped it")
+        queue = self`)
+	grades := p.grades(1, words("test class --schedules 20 --waive fuzz,random-runs"))
+	for _, student := range words("sender timers") {
+		if g := grades[student]; g.Status != grading.Failed || !strings.Contains(g.Reason, "pending messages and timers take more than 250 MB") {
+			t.Errorf("%s: got %s (%s), want the limit of memory", student, g.Status, g.Reason)
+		}
+	}
 }
 
 // The submissions use no library, which would take seconds to compile.

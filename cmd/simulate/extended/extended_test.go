@@ -25,6 +25,7 @@ func TestMain(m *testing.M) {
 		bypassPythonShim()
 		os.Exit(m.Run())
 	}
+	stopClock()
 	for name := range strings.FieldsSeq(linked) {
 		map[string]func(){"turns": registerTurns, "other": registerOther, "buggy": registerBuggy}[name]()
 	}
@@ -126,6 +127,14 @@ func (p program) output(code int, args []string, want ...string) (all, standard 
 	c.Stderr = &notes
 	out, _ := c.Output()
 	all = string(out) + notes.String()
+	p.check(c, code, all, want)
+	return all, string(out)
+}
+
+// check compares the exit code and the output of a command that has ended.
+func (p program) check(c *exec.Cmd, code int, all string, want []string) {
+	p.t.Helper()
+	args := c.Args[1:]
 	if code != anyCode && c.ProcessState.ExitCode() != code {
 		p.t.Fatalf("%v: exit code %d, want %d:\n%s", args, c.ProcessState.ExitCode(), code, all)
 	}
@@ -134,7 +143,6 @@ func (p program) output(code int, args []string, want ...string) (all, standard 
 			p.t.Errorf("%v: want %q in\n%s", args, phrase, all)
 		}
 	}
-	return all, string(out)
 }
 
 func (p program) write(name, text string) {

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"interleave/internal/testutil/webclient"
 )
@@ -68,15 +67,6 @@ func TestServe(t *testing.T) {
 		result, problem := webclient.Connect(t, address).Call("schedule.run", map[string]any{"text": c.schedule, "protocol": c.protocol})
 		if got := string(result) + problem; !strings.Contains(got, c.want) || strings.Contains(got, "goroutine") {
 			t.Errorf("%s under %s: got …%s, want %q", c.schedule, c.protocol, got[max(0, len(got)-400):], c.want)
-		}
-	}
-}
-
-func eventually(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("still waiting for %s", what)
 		}
 	}
 }

@@ -186,7 +186,7 @@ func TestMistakesInPython(t *testing.T) {
 		{"in tx.keys", "in tx.reads | tx.writes", "wakeups", "which has finished: does finish release everything, after an abort too? calls of T1", "finish(aborted)"},
 		{"return wait(blockers)", "wait(blockers)", "dirty-write", "access returned None", "is a return missing?"},
 		{"return wait(blockers)", "exit()", "dirty-write", "SystemExit", "mine.py:32 in access"},
-		{"if not blockers:", "while blockers: pass\n        if not blockers:", "dirty-write", "mine.py:28 in access", "is this loop endless?"},
+		{"if not blockers:", "if blockers: " + pythonHang(100) + "\n        if not blockers:", "dirty-write", "mine.py:28 in access", "is this loop endless?"},
 		{"if not blockers:", "if not blockers or __import__('random').random() < 0.5:", "determinism", "two identical runs differ", "first:"},
 	} {
 		t.Run(c.new, func(t *testing.T) {

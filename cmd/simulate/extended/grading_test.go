@@ -63,7 +63,7 @@ func TestBrokenSubmissionsFailAlone(t *testing.T) {
 	const access = "        held = self.held"
 	for student, code := range map[string]string{
 		"a": "pass", "b": "pass", "slower": "self.count(checks=100)", "syntax": "if", "crash": "__import__('os')._exit(3)",
-		"loop": "while True: pass", "memory": "[bytearray(10**7) for _ in range(200)]",
+		"loop": pythonHang(100), "memory": "[bytearray(10**7) for _ in range(200)]",
 	} {
 		if student != "memory" || runtime.GOOS == "linux" {
 			p.submit(student, solutionPath("wound_wait.py"), access, "        "+code+"\n"+access)
@@ -101,33 +101,6 @@ func TestBrokenSubmissionsFailAlone(t *testing.T) {
 	p.run(1, words("test --assignment a.yaml class/starter --schedules 40 --format gradescope"), `"score": 0,`, `"status": "failed"`)
 }
 
-func TestInterruptedGradingLosesNothing(t *testing.T) {
-	if runtime.GOOS == "windows" {
-		t.Skip("Windows cannot send an interrupt to one process")
-	}
-	p := withStarter(t)
-	p.submit("a", solutionPath("wound_wait.py"), "class", "clas")
-	p.submit("b", solutionPath("wound_wait.py"), "class", "__import__('time').sleep(15)\nclass")
-	command := words("test class --jobs 1 --out grades")
-	c := p.command(command)
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
-	for range 6000 {
-		if _, err := os.Stat(filepath.Join(p.dir, "grades/feedback/a.json")); err == nil {
-			break
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	if _ = c.Process.Signal(os.Interrupt); c.Wait() == nil || c.ProcessState.ExitCode() != 130 {
-		t.Fatal(c.ProcessState)
-	}
-	if _, err := os.Stat(filepath.Join(p.dir, "grades/feedback/b.json")); err == nil {
-		t.Error("the interrupted submission has a grade")
-	}
-	p.run(1, append(command, "--time-limit", "1s"), "has the grades of 1 of 2", "b failed 0 time-limit: it has taken more than 1s")
-}
-
 func TestProtocolsOfRealAssignments(t *testing.T) {
 	suite.SkipInSample(t)
 	needs(t, "python3", "javac")
@@ -145,4 +118,24 @@ func TestProtocolsOfRealAssignments(t *testing.T) {
 		"for key in tx.keys", "for key in {key // 2 for key in tx.keys}")
 	p.run(1, words("test --shards 1 --only larger-schedules class/pages/one_node.py"), "false deadlock")
 	p.run(0, words("test --shards 1 --schedules 1000 --waive no-false-conflicts class/pages/one_node.py"))
+}
+
+func TestInterruptedGradingLosesNothing(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot send an interrupt to one process")
+	}
+	p := withStarter(t)
+	p.submit("a", solutionPath("wound_wait.py"), "class", "clas")
+	p.submit("b", solutionPath("wound_wait.py"), "class", "__import__('time').sleep(1e6)\nclass")
+	command := words("test class --jobs 1 --out grades")
+	r := p.start(p.command(command))
+	r.await("the first grade", func() bool { return exists(p.dir, "grades/feedback/a.json") })
+	_ = r.Process.Signal(os.Interrupt)
+	r.wantEnd(130)
+	if exists(p.dir, "grades/feedback/b.json") {
+		t.Error("the interrupted submission has a grade")
+	}
+	r = p.start(p.command(append(command, "--time-limit", "1s")))
+	r.advance(commandClock, time.Hour)
+	r.wantEnd(1, "has the grades of 1 of 2", "b failed 0 time-limit: it has taken more than 1s")
 }

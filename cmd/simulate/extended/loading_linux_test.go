@@ -184,35 +184,10 @@ func TestSymbolicLinks(t *testing.T) {
 	}
 }
 
-func TestPagerStopsTheClock(t *testing.T) {
-	t.Parallel()
-	var commands []*exec.Cmd
-	var outputs []io.Reader
-	for file, edit := range map[string][]string{
-		"a.py":   {"return GRANTED", "return print('x' * 200000) or GRANTED"},
-		"A.java": {"Request request =", `System.out.println("x".repeat(200000)); Request request =`},
-	} {
-		c := starterAt(t, file, edit...).command(words("schedule w1(x) c1 --protocol", file))
-		output, _ := c.StderrPipe()
-		if err := c.Start(); err != nil {
-			t.Fatal(err)
-		}
-		_, _ = output.Read(make([]byte, 1))
-		commands, outputs = append(commands, c), append(outputs, output)
-	}
-	time.Sleep(12 * time.Second) // longer than both limits of a call
-	for i, c := range commands {
-		rest, _ := io.ReadAll(outputs[i])
-		if err := c.Wait(); err != nil {
-			t.Errorf("%v: %s", err, strings.TrimLeft(string(rest), "x"))
-		}
-	}
-}
-
 func TestHintsInPython(t *testing.T) {
 	t.Parallel()
 	for _, c := range [][3]string{
-		{"from interleave", "import sys, time; time.sleep(getattr(sys, 'pause', 0)); sys.pause = 60\nfrom interleave", "run again for each shard, and took over 5s"},
+		{"from interleave", "import sys\nif hasattr(sys, 'seen'): " + pythonHang(0) + "\nsys.seen = True\nfrom interleave", "run again for each shard, and took over 5000s"},
 		{"return wait(blockers)", "breakpoint()", "use print, and replay the case with simulate schedule mine.py:32"},
 		{"return wait(blockers)", "import pdb; pdb.set_trace()", "a debugger cannot run here"},
 	} {
@@ -265,4 +240,36 @@ func TestInterruptedCompilerLeavesNothing(t *testing.T) {
 	if left, _ := os.ReadDir(temporary); len(left) > 0 {
 		t.Errorf("%v is left", left)
 	}
+}
+
+// The protocol prints more than a pipe holds. Once the pipe is full, its library's clock passes the limit of a call three times.
+func TestPagerStopsTheClock(t *testing.T) {
+	p := withStarter(t, "return GRANTED", "return __import__('pager').flood() or GRANTED")
+	p.put("pager.py", `import itertools, os, select, time
+pause, samples = time.sleep, itertools.count()
+def sleep(_):
+    while select.select([], [2], [], 0)[1]: pause(0.02)
+    if next(samples) == 3:
+        os.mkdir("sampled")
+        pause(1e6)
+    time.process_time = itertools.count(0, 1e6).__next__
+def flood():
+    time.sleep = sleep
+    print("x" * 200000)
+`)
+	pager, prints, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pager.Close()
+	c := p.command(words("schedule w1(x) c1 --protocol mine.py"))
+	c.Stderr = prints
+	r := p.start(c)
+	_ = prints.Close()
+	r.await("the samples of the library", func() bool { return exists(p.dir, "sampled") })
+	r.advance(commandClock, 12*time.Second)
+	if printed, _ := io.ReadAll(pager); len(printed) < 200000 {
+		t.Errorf("the print was cut short, and is followed by %q", strings.TrimLeft(string(printed), "x"))
+	}
+	r.wantEnd(0, "serializable")
 }
