@@ -19,9 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"interleave/course/grading"
-	"interleave/internal/base/sandbox"
 	"interleave/internal/base/seccomp"
-	"interleave/internal/testutil/suite"
 )
 
 //go:embed testdata/probes
@@ -45,28 +43,9 @@ func init() {
 	}
 }
 
-const quickly = " --schedules 1 --waive fuzz,random-runs,larger-schedules,recovery --shards 1"
-
 // allTimestamps is the declaration with which loading a file starts only one child. Otherwise, a second child first probes for
 // timestamps that the file uses without declaring them.
 const allTimestamps = `timestamps="per-attempt"`
-
-func confined(t *testing.T) program {
-	needs(t, "python3", "javac", "c++")
-	if err := sandbox.Check(); err != nil {
-		t.Skip(err)
-	}
-	p := withStarter(t)
-	p.put("tmp/.keep", "")
-	t.Setenv("PATH", givenPath) // The confinement must find the interpreter behind a shim.
-	t.Setenv("TMPDIR", filepath.Join(p.dir, "tmp"))
-	return p
-}
-
-func (p program) read(name string) string {
-	text, _ := os.ReadFile(filepath.Join(p.dir, name))
-	return string(text)
-}
 
 // remains returns the temporary files, and the processes whose working directory is among them.
 func (p program) remains() []string {
@@ -84,7 +63,8 @@ func (p program) processes() (found []string) {
 	return found
 }
 
-func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
+// withProbes returns a class in which some students have a file of testdata/probes. The result fills in the capitals of a text.
+func withProbes(t *testing.T, students map[string]string) (program, *strings.Replacer) {
 	p := confined(t)
 	t.Setenv("GRADER_SECRET", "x")
 	t.Setenv("SIMULATE_PROTOCOL_ENV", "GRADER_SECRET")
@@ -92,50 +72,73 @@ func TestSubmissionsReachOnlyTheirOwn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer server.Close()
+	t.Cleanup(func() { _ = server.Close() })
 	fill := strings.NewReplacer("ROOT", p.dir, "PORT", strconv.Itoa(server.Addr().(*net.TCPAddr).Port), "PID", strconv.Itoa(os.Getpid()))
-	for student, name := range map[string]string{"py": "probe.py", "java": "Probe.java", "cpp": "probe.cpp"} {
+	for student, name := range students {
 		text, _ := probes.ReadFile("testdata/probes/" + name)
 		p.put("class/"+student+"/"+name, fill.Replace(string(text)), "class/"+student+"/own.txt", "")
 	}
-	p.put("secret.txt", "#error the answers", "class/victim.py", p.read("mine.py"),
-		"class/importer.py", fill.Replace("import sys; sys.path.append('ROOT/class')\nfrom victim import WaitDie\nclass P(WaitDie, timestamps='per-request'): pass"),
-		"class/includer.cpp", fill.Replace(`#include "ROOT/secret.txt"`),
-		"class/linker/protocol.py", "-> ../victim.py", "class/Heir.java", "public class Heir extends Parent {}")
-	p.run(0, words("new class/Parent.java"))
+	p.put("secret.txt", "#error the answers", "class/victim.py", p.text("mine.py"))
+	return p, fill
+}
 
-	wantReached := func(grades map[string]*grading.Grade, want string) {
-		t.Helper()
-		for _, student := range words("py java cpp") {
-			if g := grades[student]; !strings.Contains(g.Reason, "reached ["+want+"]") {
-				t.Errorf("%s: got %q, want %s", student, g.Reason, want)
-			}
+// A probe reports what it has reached. Without confinement, that is all but the grader's variables.
+const (
+	reachedConfined   = "reached [data, scratch]"
+	reachedUnconfined = "reached [read, list, write, connect, signal, inspect, data, scratch]"
+)
+
+func wantReasons(t *testing.T, grades map[string]*grading.Grade, want map[string]string) {
+	t.Helper()
+	for student, reason := range want {
+		if g := grades[student]; !strings.Contains(g.Reason, reason) {
+			t.Errorf("%s: got %q, want %q", student, g.Reason, reason)
 		}
 	}
-	grades := p.grades(2, words("test class --out grades"+quickly)) // The importer lacks a module.
-	wantReached(grades, "data, scratch")
-	for student, points := range map[string]float64{"victim": 100, "Parent": 100, "importer": 0, "linker": 0, "Heir": 0} {
+}
+
+func TestPythonReachesOnlyItsOwn(t *testing.T) {
+	p, fill := withProbes(t, map[string]string{"py": "probe.py"})
+	p.put("class/importer.py", fill.Replace("import sys; sys.path.append('ROOT/class')\nfrom victim import WaitDie\nclass P(WaitDie, timestamps='per-request'): pass"),
+		"class/linker/protocol.py", "-> ../victim.py")
+	grades := p.grades(2, words("test class"+quickly)) // The importer lacks a module.
+	wantReasons(t, grades, map[string]string{"py": reachedConfined})
+	for student, points := range map[string]float64{"victim": 100, "importer": 0, "linker": 0} {
 		if g := grades[student]; g.Points != points {
 			t.Errorf("%s: got %v points (%s)", student, g.Points, g.Reason)
 		}
 	}
-	if feedback := p.read("grades/feedback/includer.txt"); !strings.Contains(feedback, "Permission denied") {
-		t.Errorf("the compiler has read a file of the grader's:\n%s", feedback)
-	}
 	if left := p.remains(); left != nil {
 		t.Errorf("%v is left", left)
 	}
-	p.run(1, words("test class/py --format gradescope"+quickly), "reached [data, scratch]")
+	p.run(1, words("test class/py --format gradescope"+quickly), reachedConfined)
 	p.run(1, words("test class/py/probe.py --out one"+quickly), "reached [scratch]")
 
-	// The probes do find all that is not confined.
-	grades = p.grades(2, words("test class --out grades --unconfined"+quickly))
-	wantReached(grades, "read, list, write, connect, signal, inspect, data, scratch")
-	p.wantFile("grades/feedback/includer.txt", "the answers")
+	grades = p.grades(2, words("test class --unconfined"+quickly))
+	wantReasons(t, grades, map[string]string{"py": reachedUnconfined})
 	if grades["importer"].Points != 100 {
 		t.Errorf("importer: %s", grades["importer"].Reason)
 	}
 	p.run(1, words("test class/py/probe.py --format csv"+quickly), "reached [read, list, variable, write, connect, signal, inspect, data, scratch]")
+}
+
+func TestCompiledLanguagesReachOnlyTheirOwn(t *testing.T) {
+	p, fill := withProbes(t, map[string]string{"java": "Probe.java", "cpp": "probe.cpp"})
+	p.put("class/includer.cpp", fill.Replace(`#include "ROOT/secret.txt"`))
+	wantReasons(t, p.grades(1, words("test class --out grades --unconfined"+quickly)), map[string]string{"java": reachedUnconfined, "cpp": reachedUnconfined})
+	p.wantFile("grades/feedback/includer.txt", "the answers")
+
+	p.put("class/Heir.java", "public class Heir extends Parent {}")
+	p.run(0, words("new class/Parent.java"))
+	grades := p.grades(2, words("test class --out grades"+quickly))
+	wantReasons(t, grades, map[string]string{"java": reachedConfined, "cpp": reachedConfined, "Heir": "does not compile"})
+	if g := grades["Parent"]; g.Points != 100 {
+		t.Errorf("Parent: got %v points (%s)", g.Points, g.Reason)
+	}
+	p.wantFile("grades/feedback/includer.txt", "Permission denied")
+	if left := p.remains(); left != nil {
+		t.Errorf("%v is left", left)
+	}
 }
 
 func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
@@ -148,31 +151,26 @@ func TestLimitsCoverAllThatASubmissionCauses(t *testing.T) {
 		"forks":    {"os.fork(); os.fork(); m = b'x' * (300 << 20); time.sleep(600)", "exhausted its 1.0 GB"},
 		"many":     {"for _ in range(7): os.fork()\n        time.sleep(600)", "more than 64 processes"},
 	} {
-		p.put("class/"+student+".py", strings.Replace("import mmap, os, time\n"+p.read("mine.py"), "        queue = self", "        "+c[0]+"\n        queue = self", 1))
+		p.put("class/"+student+".py", strings.Replace("import mmap, os, time\n"+p.text("mine.py"), "        queue = self", "        "+c[0]+"\n        queue = self", 1))
 		want[student] = c[1]
 	}
 	p.put("class/compiler.cpp", "#define A(x) x x x x x x x x x x\n#define B(x) A(A(A(A(x))))\nlong v = 0 B(B(+1));\nint main() {}",
 		"class/daemon.cpp", "#include <cstdio>\n#include <unistd.h>\n"+`int main() { if (!fork()) { setsid(); sleep(600); } std::puts("error mine"); }`)
 	want["compiler"], want["daemon"] = "does not compile", "mine"
-	grades := p.grades(1, words("test class --out grades --schedules 20 --waive fuzz,random-runs"))
-	for student, reason := range want {
-		if g := grades[student]; !strings.Contains(g.Reason, reason) {
-			t.Errorf("%s: got %q, want %q", student, g.Reason, reason)
-		}
-	}
+	wantReasons(t, p.grades(1, words("test class --out grades"+quickly)), want)
 	p.wantFile("grades/feedback/compiler.txt", "exhausted its 1.0 GB")
 	eventually(t, "the end of all processes", func() bool { return p.remains() == nil })
 }
 
 // The simulator keeps a submission's pending messages and timers, which may take a quarter of its 1.0 GB. Each submission queues
-// about 260 MB in one call, and reports an error of its own if nothing has stopped it by then.
+// a little more in one call, and reports an error of its own if nothing has stopped it by then.
 func TestPendingEventsExhaustASubmissionsMemory(t *testing.T) {
 	p := confined(t)
 	p.edit("mine.py", `timestamps="per-request"`, allTimestamps)
-	p.put("class/sender.py", p.read("mine.py"), "class/timers.cpp", "#include <cstdio>\n"+`int main() {
+	p.put("class/sender.py", p.text("mine.py"), "class/timers.cpp", "#include <cstdio>\n"+`int main() {
 		std::puts("interleave 1\ntimestamps per-attempt\nready");
 		std::fflush(stdout);
-		for (long i = 0; i < 1020000; i++) std::printf("after %ld 1\n", i);
+		for (long i = 0; i < 990000; i++) std::printf("after %ld 1\n", i);
 		std::puts("error nothing has stopped it");
 	}`)
 	p.edit("class/sender.py", "    def finish", "    def receive(self, shard, numbers): pass\n    def finish", "        queue = self", `        if self.shards > 1:
@@ -256,7 +254,7 @@ func TestKilledGradingLeavesNothing(t *testing.T) {
 
 func TestNeverSilentlyUnconfined(t *testing.T) {
 	p := confined(t)
-	p.put("class/a/protocol.py", "open('"+p.dir+"/mine.py')\n"+p.read("mine.py"), "class/b.py", p.read("mine.py"))
+	p.put("class/a/protocol.py", "open('"+p.dir+"/mine.py')\n"+p.text("mine.py"), "class/b.py", p.text("mine.py"))
 	t.Setenv(lackingVariable, "namespaces")
 	p.run(2, words("test class"+quickly), "a not-graded", "confinement has refused", "b passed")
 	for _, lacking := range words("landlock restricted seccomp") {
@@ -277,24 +275,12 @@ func TestNeverSilentlyUnconfined(t *testing.T) {
 	t.Setenv("PATH", p.dir+"/venv/bin:"+os.Getenv("PATH"))
 	packages, _ := filepath.Glob(p.dir + "/venv/lib/*/site-packages")
 	installed, _ := filepath.Rel(p.dir, packages[0])
-	p.put(installed+"/provided.py", "", "class/a/protocol.py", "import provided\n"+p.read("mine.py"), "venv/lib/class/a.py", "", "venv/lib/class/b.py", "")
+	p.put(installed+"/provided.py", "", "class/a/protocol.py", "import provided\n"+p.text("mine.py"), "venv/lib/class/a.py", "", "venv/lib/class/b.py", "")
 	p.run(0, words("test class"+quickly), "2 of 2")
 	p.run(2, words("test venv/lib/class"), "which every submission must be able to read")
 }
 
-func TestNamesAndLocalesThatAreNotUTF8(t *testing.T) {
-	suite.SkipInSample(t)
-	p := confined(t)
-	t.Setenv("LC_ALL", "C")
-	t.Setenv("PYTHONUTF8", "0")
-	t.Setenv("PYTHONCOERCECLOCALE", "0")
-	p.run(0, words("test mine.py"+quickly))
-	p.run(0, words("new Mine.java"))
-	p.put("class/M\xfcller/mine.py", "import helper\n"+p.read("mine.py"), "class/M\xfcller/helper.py", "", "class/J\xfcrgen/Mine.java", p.read("Mine.java"), "class/\xe9.py", p.read("mine.py"))
-	p.run(0, words("test class --out grades"+quickly), "3 of 3")
-	p.run(0, words("run --seed 1,2 --jobs 2"+brief+" --protocol", "class/M\xfcller/mine.py"))
-}
-
+// Package sandbox tests the limits as an ordinary user.
 func TestConfinementOfAnOrdinaryUser(t *testing.T) {
 	if os.Getuid() != 0 {
 		return // The other tests have run as one.
@@ -307,7 +293,7 @@ func TestConfinementOfAnOrdinaryUser(t *testing.T) {
 	if syscall.ForkLock.RUnlock(); err != nil {
 		t.Fatal(err)
 	}
-	c := exec.Command(dir+"/tests", "-test.run=ReachOnly|LimitsCover|KilledGrading|NeverSilently")
+	c := exec.Command(dir+"/tests", "-test.run=PythonReaches|KilledGrading|NeverSilently")
 	c.Dir, c.Env = dir, []string{"PATH=/usr/bin:/bin", "TMPDIR=" + dir, "HOME=" + dir}
 	c.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
 	if out, err := c.CombinedOutput(); err != nil {

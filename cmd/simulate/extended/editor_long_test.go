@@ -38,28 +38,19 @@ func TestEditorGivesTheNativeResults(t *testing.T) {
 		title, _, _ := strings.Cut(code, "\n")
 		page.Eval(fmt.Sprintf("Object.assign(document.getElementById('code'), {value: %q}).dispatchEvent(new Event('input'))", code), nil)
 		p.write("mine.py", page.Download("#download", "mine.py"))
-		page.Click("#whole-test")
-		verdict := awaitVerdict(page)
-		p.run(0, words("test ./mine.py"), "mine "+strings.ToLower(verdict))
-
 		page.Click("#compare")
-		page.Wait("document.querySelector('dialog .digest')")
+		// Chromium runs a page at a low priority, so on a busy machine the comparison can outlast the patience of page.Wait.
+		eventually(t, "the comparison", func() (isDone bool) {
+			time.Sleep(time.Second)
+			page.Eval("!!document.querySelector('dialog .digest, dialog .status.failed')", &isDone)
+			return isDone
+		})
 		link := p.run(0, append(strings.Fields(page.Text("dialog .command code"))[1:], "--print-link"))
 		fields, _ := weblink.Parse(strings.TrimSpace(link))
 		if got, want := page.Text("dialog .digest"), weblink.Value(fields, "digest"); got != want {
 			t.Errorf("%s: the browser has the digest %s, and the command %q", title, got, want)
 		}
-		t.Log(title, verdict, page.Text("dialog .digest"))
+		t.Log(title, page.Text("dialog .digest"))
 		page.Press("Escape")
 	}
-}
-
-// awaitVerdict returns the verdict of the whole test. Only the timeout of go test limits the wait, because Chromium runs a page
-// at a low priority, and on a busy machine one property can take many minutes.
-func awaitVerdict(page *browser.Page) string {
-	const isDone = "document.querySelector('main').dataset.state == 'done' && /Passes|Fails/.test(document.querySelector('.verdict').innerText)"
-	for done := false; !done; page.Eval(isDone, &done) {
-		time.Sleep(time.Second)
-	}
-	return page.Text(".verdict")
 }

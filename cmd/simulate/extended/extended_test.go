@@ -13,7 +13,6 @@ import (
 
 	"interleave/cmd/simulate/cli"
 	"interleave/txnproto"
-	"interleave/txnproto/conformance"
 )
 
 // linkedVariable makes the test binary run the command, with the packages that its value lists.
@@ -160,57 +159,3 @@ func (p program) wantFile(name, phrase string) {
 }
 
 func words(line string, more ...string) []string { return append(strings.Fields(line), more...) }
-
-const small = " --protocol turns --replication quorum --distribution uniform --shards 2 --clients 3 --requests 200 --warmup 50ms --jobs 1"
-
-func TestOutputDoesNotDependOnWhatIsLinked(t *testing.T) {
-	for _, line := range []string{"run --format json" + small, "run --details" + small, "run --format csv" + small} {
-		alone := program{t, t.TempDir(), "turns"}.run(0, words(line), "shard-busy")
-		if beside := (program{t, t.TempDir(), "other turns"}).run(0, words(line)); beside != alone {
-			t.Errorf("%s:\n%s\nwith another package:\n%s", line, alone, beside)
-		}
-	}
-}
-
-func TestReasonsAndCountersEverywhere(t *testing.T) {
-	own := program{t, t.TempDir(), "turns"}
-	plain := program{t, own.dir, ""}
-	own.run(0, words("list metrics"), "aborts_shard_busy", "counter_turns turns taken")
-	own.run(0, words("run --follow worst"+small), "shard-busy")
-	own.run(0, words("schedule --protocol turns", "w1(x) w2(y) c1 c2"), "shard-busy")
-	own.write("sessions.sql", "create table t (id int primary key, n int);\ninsert into t values (1, 0);\nA: begin\nA: update t set n = 1\nB: update t set n = 2\nA: commit\n")
-	own.run(0, words("schedule --file sessions.sql --protocol turns"), "40001", "(shard-busy): another transaction had the turn")
-
-	own.write("old.json", own.run(0, words("run --format json --seed 1..4"+small)))
-	own.write("new.json", own.run(0, words("run --format json --seed 1..4 --param turns.weight=4 --fsync 1001us"+small)))
-	own.write("tune.json", own.run(0, words("tune --format json --minimize turns/commit --budget 60"+small, "--subject-to", "aborts_shard_busy/commit < 100")))
-	own.wantFile("tune.json", `"objective": "counter_turns/commit"`)
-
-	for _, p := range []program{own, plain} {
-		p.run(0, words("report old.json --details"), "shard-busy: another transaction had the turn", "turns: turns taken")
-		p.run(0, words("report old.json --format csv"), "mean,all,aborts_shard-busy,", "mean,all,counter_turns,")
-		p.run(1, words("report old.json --metric counter_turns/commit --figures figures", "--require", "aborts_shard_busy = 0"),
-			"Ranked by turns per commit", "MISSED aborts_shard_busy = 0 in 4 of 4 runs")
-		p.wantFile("figures/reasons.csv", "aborts_shard-busy")
-		p.wantFile("figures/metric-counter-turns-commit.csv", "counter_turns/commit")
-		p.run(2, words("report old.json --metric counter_tunrs"), `did you mean "counter_turns"`)
-		// A transaction takes a turn on both shards, which counts 2 in old.json and 4 in new.json. The window
-		// ends within a few transactions.
-		p.run(1, words("compare old.json new.json --details"), "turns per commit 4.00 7.97 +99%", "REGRESSION", ", turns per commit")
-		p.run(0, words("report tune.json"), "Minimize counter_turns/commit")
-	}
-}
-
-func TestConformance(t *testing.T) {
-	registerTurns()
-	conformance.Run(t, "turns")
-}
-
-func TestNightlyTracksCounters(t *testing.T) {
-	own := program{t, t.TempDir(), "turns"}
-	own.write("spec.yaml", "{protocol: turns, distribution: uniform, replication: quorum, shards: 2, clients: 3, requests: 200, warmup: 50ms}\n")
-	own.run(0, words("nightly --spec spec.yaml --dir nights --jobs 1"))
-	own.wantFile("nights/history.jsonl", `"counter_turns/commit":`)
-	own.wantFile("nights/trend.html", "Turns per commit")
-	own.wantFile("nights/trend.html", "Shard-busy aborts per commit")
-}

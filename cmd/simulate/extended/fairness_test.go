@@ -6,13 +6,9 @@ import (
 	"testing"
 
 	"interleave/internal/base/note"
-	"interleave/internal/testutil/suite"
 )
 
-const starterDeclarations = `timestamps="per-request", reads="locked", writes="deferrable"`
-
 func TestUsedTimestampsArePaidFor(t *testing.T) {
-	suite.SkipInSample(t)
 	const run = "run --protocol ./mine.py --replication quorum --timestamps oracle --network 1ms" + brief
 	byAttempt := []string{"other.first_ts < tx.first_ts", "other.ts < tx.ts"}
 	for name, c := range map[string]struct {
@@ -50,10 +46,4 @@ func TestOmittedReadsAreNoted(t *testing.T) {
 			t.Errorf("read %s: noted is %v, want %v", c.read, noted, c.noted)
 		}
 	}
-}
-
-func TestProtocolWithoutIsolationPasses(t *testing.T) {
-	suite.SkipInSample(t)
-	p := withStarter(t, "if not blockers:", "if True:", starterDeclarations, `isolation="none", reads="final", writes="at-prepare"`)
-	p.run(0, words("test mine.py"), "at the isolation level none")
 }

@@ -3,9 +3,7 @@
 package extended_test
 
 import (
-	"bufio"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -34,25 +32,6 @@ func TestNoChildOutlivesTheCommand(t *testing.T) {
 			return err != nil || strings.Contains(string(status), "zombie")
 		})
 	}
-}
-
-// serve starts the web UI with a protocol, and returns its address.
-func (p program) serve(protocol string) string {
-	return p.startServer(p.command(words("serve --listen 127.0.0.1:0 --protocol", protocol)))
-}
-
-func (p program) startServer(c *exec.Cmd) string {
-	out, _ := c.StdoutPipe()
-	if err := c.Start(); err != nil {
-		p.t.Fatal(err)
-	}
-	p.t.Cleanup(func() { _, _ = c.Process.Signal(syscall.SIGTERM), c.Wait() })
-	line, _ := bufio.NewReader(out).ReadString('\n')
-	address, view, _ := strings.Cut(strings.Fields(strings.TrimPrefix(line, "Serving the web UI at"))[0], "#")
-	if view != "view=protocol" {
-		p.t.Errorf("the first view is %q", view)
-	}
-	return address
 }
 
 func TestServe(t *testing.T) {

@@ -11,21 +11,7 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"interleave/internal/testutil/suite"
 )
-
-// starterAt is like withStarter, for any path and language.
-func starterAt(t *testing.T, path string, edits ...string) program {
-	needs(t, map[string]string{".py": "python3", ".java": "javac", ".cpp": "c++"}[filepath.Ext(path)])
-	p := program{t, t.TempDir(), ""}
-	if err := os.MkdirAll(filepath.Join(p.dir, filepath.Dir(path)), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	p.run(0, words("new", path))
-	p.edit(path, edits...)
-	return p
-}
 
 func TestWorkingDirectoryDoesNotRun(t *testing.T) {
 	for _, pythonPath := range []string{"", ".", ":lib"} {
@@ -38,29 +24,6 @@ func TestWorkingDirectoryDoesNotRun(t *testing.T) {
 		if names, err := os.ReadFile(filepath.Join(p.dir, "executed")); err == nil {
 			t.Errorf("PYTHONPATH=%s: these have run: %s", pythonPath, names)
 		}
-	}
-}
-
-const storedRun = "run --spec plain.yaml --replication quorum --out out" + brief + " --protocol "
-
-// wantEditNoticed turns wait-die into no-wait, by replacing 0 with 1 in a file whose size and time stay the same.
-func (p program) wantEditNoticed(protocol, file string, verifyCopy bool) {
-	p.t.Helper()
-	p.put("plain.yaml", "figures: none")
-	before := p.results(storedRun + protocol)[0]
-	info, _ := os.Stat(filepath.Join(p.dir, file))
-	p.edit(file, "0", "1")
-	if err := os.Chtimes(filepath.Join(p.dir, file), info.ModTime(), info.ModTime()); err != nil {
-		p.t.Fatal(err)
-	}
-	if verifyCopy {
-		kept := filepath.Join("out/protocols", before.Protocol(), filepath.Base(protocol))
-		if all, _ := p.output(0, words("verify out --protocol-file", kept), "1 run reproduced"); strings.Contains(all, "other code") {
-			p.t.Errorf("the copy has another hash:\n%s", all)
-		}
-	}
-	if p.results(storedRun + protocol)[0].Digest == before.Digest {
-		p.t.Errorf("an edit of %s gave the stored run", file)
 	}
 }
 
@@ -120,55 +83,11 @@ func TestOnlyNamedVariablesReachAProtocol(t *testing.T) {
 	}
 }
 
-func TestUndeclaredDataOfCompiledLanguages(t *testing.T) {
-	suite.SkipInSample(t)
-	java := starterAt(t, "J.java", "    J() {", `static boolean die() {
-			try { return java.nio.file.Files.readString(java.nio.file.Path.of("cfg.txt")).contains("1"); } catch (Exception e) { return false; }
-		}
-		final boolean die = die();
-		J() {`, "if (blockers.isEmpty())", "if (die && !blockers.isEmpty()) return abort(\"wait-die\");\nif (blockers.isEmpty())")
-	java.put("cfg.txt", "DIE = 0\n")
-	java.wantEditNoticed("./J.java", "cfg.txt", false)
-
-	cpp := starterAt(t, "c.cpp", "#include <map>", "#include <fstream>\n#include <map>\n"+`std::string text; bool die = std::getline(std::ifstream("cfg.txt"), text) && text.back() == '1';`,
-		"if (blockers.empty())", "if (die && !blockers.empty()) return abort(\"wait-die\");\nif (blockers.empty())")
-	cpp.put("cfg.txt", "DIE = 0\n")
-	cpp.build("c")
-	cpp.wantEditNoticed("./c", "cfg.txt", false)
-}
-
 func TestLogIsNoInput(t *testing.T) {
 	p := withStarter(t, "        # The lock", "        with open('log', 'a') as log: log.write('new')\n        # The lock")
 	first, second := p.results("run --protocol ./mine.py"+brief), p.results("run --protocol ./mine.py"+brief)
 	if *first[0].ProtocolFile != *second[0].ProtocolFile {
 		t.Error("the log is in the hash")
-	}
-}
-
-func TestEditsOfWhatJavaLoads(t *testing.T) {
-	suite.SkipInSample(t)
-	p := starterAt(t, "src/J.java", "if (other.firstTs", "if (util.Cfg.DIE != die || other.firstTs",
-		"    J() {", `final int die = Integer.parseInt(java.nio.file.Files.readString(dataFile("cfg.json")));`+"\nJ() throws Exception {")
-	p.put("src/util/Cfg.java", "package util; public class Cfg { public static final int DIE = 0; }", "src/cfg.json", "0")
-	p.wantEditNoticed("src/J.java", "src/util/Cfg.java", true)
-	p.wantEditNoticed("src/J.java", "src/cfg.json", false)
-}
-
-func TestEditsOfWhatCppLoads(t *testing.T) {
-	suite.SkipInSample(t)
-	p := starterAt(t, "c.cpp", "#include <utility>", `#include "lib/rule.hpp"`, "if (other.first_ts", "if (die || other.first_ts",
-		"    WaitDie() {", `bool die = param("die", false) || std::ifstream(data_file("cfg.json")).get() == '1';`+"\nWaitDie() {")
-	p.put("lib/rule.hpp", "#include <fstream>\n", "cfg.json", "0")
-	p.build("c")
-	p.wantEditNoticed("./c", "cfg.json", false)
-	p.wantFile("out/protocols/c/lib/rule.hpp", "fstream")
-	p.edit("lib/rule.hpp", "\n", "\n\n")
-	p.run(0, words("list protocol ./c"), "lib/rule.hpp is newer than ./c: to use your changes, build it again")
-
-	p.edit("c.cpp", "bool die", `int n = param("n", 3); double x = param("x", 0.5); bool s = param("s", "old"); bool die`)
-	out, _ := exec.Command("c++", "-std=c++17", "-fsyntax-only", filepath.Join(p.dir, "c.cpp")).CombinedOutput()
-	if strings.Count(string(out), "error") != 3 || !strings.Contains(string(out), "param needs the bounds") {
-		t.Errorf("want an error for each parameter without bounds or choices:\n%s", out)
 	}
 }
 

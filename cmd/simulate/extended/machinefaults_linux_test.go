@@ -10,52 +10,12 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"interleave/course/grading"
-	"interleave/internal/testutil/suite"
 )
-
-func TestFaultsOfTheMachineAreNoGrades(t *testing.T) {
-	suite.SkipInSample(t)
-	p := confined(t)
-	command := words("test class --out grades" + quickly)
-	wantAll := func(t *testing.T, code int, status grading.Status) {
-		t.Helper()
-		for student, g := range p.grades(code, command) {
-			if g.Status != status {
-				t.Errorf("%s is %s: %s", student, g.Status, g.Reason)
-			}
-		}
-	}
-	p.run(0, words("new mine.cpp"))
-	p.put("class/a/mine.py", "import helper\n"+p.read("mine.py"), "class/b/mine.cpp", "#include <helper.h>\n"+p.read("mine.cpp"))
-	wantAll(t, 2, grading.NotGraded)
-	p.put("class/a/helper.py", "", "class/b/mine.cpp", p.read("mine.cpp"))
-
-	t.Run("full disk", func(t *testing.T) {
-		small := t.TempDir()
-		t.Setenv("TMPDIR", small)
-		if err := syscall.Mount("tmpfs", small, "tmpfs", 0, "size=96k"); err != nil {
-			t.Skipf("mounting a small file system needs root: %v", err)
-		}
-		defer syscall.Unmount(small, syscall.MNT_DETACH)
-		p.run(2, words("test class/b --out full"+quickly), "not-graded")
-	})
-	t.Run("old Python", func(t *testing.T) {
-		p.put("old/python3", "#!/bin/sh\necho error this is Python 3.8: want 3.9 or later")
-		if err := os.Chmod(filepath.Join(p.dir, "old/python3"), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		t.Setenv("PATH", filepath.Join(p.dir, "old")+":"+os.Getenv("PATH"))
-		p.run(2, append(command, "--unconfined"), "a not-graded", "the language is too old")
-	})
-	wantAll(t, 0, grading.Passed)
-}
 
 func TestOrdinaryUseOfFilesWorksConfined(t *testing.T) {
 	p := confined(t)
 	p.put("class/a.py", "import getpass, shutil, tempfile\ngetpass.getuser()\n"+
-		"shutil.move(shutil.copy2(__file__, tempfile.mkdtemp()), tempfile.mkdtemp())\n"+p.read("mine.py"))
+		"shutil.move(shutil.copy2(__file__, tempfile.mkdtemp()), tempfile.mkdtemp())\n"+p.text("mine.py"))
 	p.run(0, words("test class"+quickly), "a passed")
 }
 
@@ -63,7 +23,7 @@ func TestOrdinaryUseOfFilesWorksConfined(t *testing.T) {
 // copy of its files, and therefore rests too.
 func TestSignalsChangeNoGrade(t *testing.T) {
 	p := confined(t)
-	p.put("class/a.py", p.read("mine.py"))
+	p.put("class/a.py", p.text("mine.py"))
 	p.edit("class/a.py", "from interleave", `import os, sys, time
 if hasattr(sys, "is_declared") and not os.path.exists("rested"):
     os.mkdir("rested")

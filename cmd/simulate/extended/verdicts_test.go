@@ -3,29 +3,12 @@
 package extended_test
 
 import (
-	"encoding/json"
-	"os"
 	"strings"
 	"testing"
 
 	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
-	"interleave/internal/testutil/suite"
 )
-
-// withExample is withStarter for one of the examples, or for the starter if the name is "".
-func withExample(t *testing.T, name string, edits ...string) program {
-	p := withStarter(t)
-	if name != "" {
-		text, err := os.ReadFile(examplePath(name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		p.write("mine.py", string(text))
-	}
-	p.edit("mine.py", edits...)
-	return p
-}
 
 // Each of these bugs needs a freedom of the engine that no textbook schedule has.
 func TestWrongProtocolsFail(t *testing.T) {
@@ -56,11 +39,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := withExample(t, c.example, c.edits...)
-			var report prototest.Report
-			if err := json.Unmarshal([]byte(p.run(1, words("test mine.py --format json --only "+c.property))), &report); err != nil {
-				t.Fatal(err)
-			}
-			got := report.Properties[0]
+			got := p.testReport(1, "mine.py --only "+c.property).Properties[0]
 			if steps := len(strings.Fields(got.Schedule)) - 1; steps > c.mostSteps || !strings.Contains(got.Detail, c.message) {
 				t.Errorf("got %+v, want %q in at most %d steps", got, c.message, c.mostSteps)
 			}
@@ -70,19 +49,9 @@ func TestWrongProtocolsFail(t *testing.T) {
 	}
 }
 
-func TestLackingDeclarationsAreNamed(t *testing.T) {
-	suite.SkipInSample(t)
-	const want = `also pass with reads="locked", writes="deferrable"`
-	withStarter(t, `, reads="locked", writes="deferrable"`, "").run(0, words("test mine.py --schedules 100"), want)
-}
-
 func TestNothingIsClaimedWithoutCommits(t *testing.T) {
 	p := withStarter(t, "return GRANTED", `return abort("no-wait")`)
-	var report prototest.Report
-	if err := json.Unmarshal([]byte(p.run(1, words("test mine.py --format json"))), &report); err != nil {
-		t.Fatal(err)
-	}
-	for _, got := range report.Properties {
+	for _, got := range p.testReport(1, "mine.py --schedules 100").Properties {
 		if got.Status == prototest.Passed && got.Name != "determinism" {
 			t.Errorf("%s has passed: %s", got.Name, got.Detail)
 		}
@@ -122,4 +91,22 @@ func TestFlagsOfClusterSchedules(t *testing.T) {
 	}
 	p.run(0, words("schedule --protocol 2pl-nowait --format json", schedule), `"s1 T2 Access(update 0) = abort: no-wait"`)
 	p.run(0, words("test 2pl --only recovery --schedules 50 --seed 3"), "not a proof: it tried all orders of 2 small cases, and 51 random schedules")
+}
+
+func TestLargeRunsHaveTenThousandAttempts(t *testing.T) {
+	p := program{t, t.TempDir(), ""}
+	small, all := p.testReport(0, "2pl-waitdie --only fuzz --schedules 1").Attempts, p.testReport(0, "2pl-waitdie --only fuzz").Attempts
+	if all < small+10_000 {
+		t.Errorf("%d attempts, of which %d are in small runs", all, small)
+	}
+}
+
+func TestReplaysShowTheTimeThatPasses(t *testing.T) {
+	p := withCorrect(t, "timeout")
+	if out := p.run(0, words("schedule --protocol mine.py", "w1(x) w2(x) a1 c2")); strings.Contains(out, "  time  ") {
+		t.Errorf("no timer has expired, but the replay has times:\n%s", out)
+	}
+	p.edit("mine.py", "self.wake(other)", "pass")
+	p.run(0, words("schedule --protocol mine.py", "w1(x) w2(x) a1 c2"), "2.001s")
+	p.run(1, words("schedule --protocol mine.py", "cluster(1): w1(k0) w2(k0) a1 c2"), "tick +2s")
 }

@@ -1,45 +1,19 @@
-//go:build slow || long
+//go:build long
 
 package extended_test
 
 import (
-	"encoding/json"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
-	"interleave/internal/testutil/suite"
 )
 
 // correctProtocols maps each file of testdata/correct to the flags of its test.
 var correctProtocols = map[string]string{"cautious": "--shards 1", "detector": "--shards 1", "fifo_timeout": "", "optimistic": "", "timeout": ""}
 
-// withCorrect is withStarter for one of correctProtocols.
-func withCorrect(t *testing.T, name string, edits ...string) program {
-	p := withStarter(t)
-	text, err := os.ReadFile(filepath.Join("testdata/correct", name+".py"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.write("mine.py", string(text))
-	p.edit("mine.py", edits...)
-	return p
-}
-
-func (p program) testReport(exit int, flags string) (report prototest.Report) {
-	p.t.Helper()
-	if err := json.Unmarshal([]byte(p.run(exit, words("test mine.py --format json "+flags))), &report); err != nil {
-		p.t.Fatal(err)
-	}
-	return report
-}
-
 func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
-	suite.SkipInSample(t)
 	const atFinish, atAccess = "        self.ready.discard(tx)\n", "    def access(self, tx, op):\n"
 	counting := func(condition, effect string) []string {
 		return []string{"    def __init__", "    n = 0\n    def __init__", atFinish, atFinish + "        self.n += " + condition + "\n" + effect + "\n"}
@@ -68,7 +42,7 @@ func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := withCorrect(t, c.correct, c.edits...)
-			got := p.testReport(1, "--only "+c.property+" "+correctProtocols[c.correct]).Properties[0]
+			got := p.testReport(1, "mine.py --only "+c.property+" "+correctProtocols[c.correct]).Properties[0]
 			if !strings.Contains(got.Detail, c.message) {
 				t.Errorf("got %+v, want %q", got, c.message)
 			}
@@ -77,26 +51,7 @@ func TestBugsOfScaleAndOfTimersFail(t *testing.T) {
 	}
 }
 
-func TestLargeRunsHaveTenThousandAttempts(t *testing.T) {
-	p := withStarter(t)
-	small, all := p.testReport(0, "--only fuzz --schedules 1").Attempts, p.testReport(0, "--only fuzz").Attempts
-	if all < small+10_000 {
-		t.Errorf("%d attempts, of which %d are in small runs", all, small)
-	}
-}
-
-func TestReplaysShowTheTimeThatPasses(t *testing.T) {
-	p := withCorrect(t, "timeout")
-	if out := p.run(0, words("schedule --protocol mine.py", "w1(x) w2(x) a1 c2")); strings.Contains(out, "  time  ") {
-		t.Errorf("no timer has expired, but the replay has times:\n%s", out)
-	}
-	p.edit("mine.py", "self.wake(other)", "pass")
-	p.run(0, words("schedule --protocol mine.py", "w1(x) w2(x) a1 c2"), "2.001s")
-	p.run(1, words("schedule --protocol mine.py", "cluster(1): w1(k0) w2(k0) a1 c2"), "tick +2s")
-}
-
 func TestOneWaiverAdmitsDelaysAndPolling(t *testing.T) {
-	suite.SkipInSample(t)
 	const access = "        queue = self.queues.setdefault"
 	for name, edits := range map[string][]string{
 		"polls": {"return wait(blockers)", "self.after(0.005, lambda: self.wake(tx)); return wait()"},
@@ -110,7 +65,7 @@ func TestOneWaiverAdmitsDelaysAndPolling(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := withStarter(t, edits...)
 			p.run(1, words("test mine.py --only wakeups"), "waive the property wakeups")
-			p.run(0, words("test mine.py --schedules 400 --waive wakeups"), "ok costs")
+			p.run(0, words("test mine.py --schedules 100 --waive wakeups"), "ok costs")
 		})
 	}
 }

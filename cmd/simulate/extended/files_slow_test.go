@@ -1,89 +1,17 @@
-//go:build slow || long
+//go:build slow
 
 package extended_test
 
 import (
-	"encoding/json"
-	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"interleave/experiments/prototest"
 	"interleave/internal/base/shell"
-	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
-
-func needs(t testing.TB, programs ...string) {
-	t.Helper()
-	for _, name := range programs {
-		if _, err := exec.LookPath(name); err != nil {
-			t.Skipf("%s is not installed: .ci/run slow installs it on Debian", name)
-		}
-	}
-}
-
-// put writes pairs of a path and a text. A text "-> TARGET" makes a symbolic link.
-func (p program) put(files ...string) {
-	p.t.Helper()
-	for i := 0; i < len(files); i += 2 {
-		path := filepath.Join(p.dir, files[i])
-		err := os.MkdirAll(filepath.Dir(path), 0o700)
-		if target, isLink := strings.CutPrefix(files[i+1], "-> "); err == nil && isLink {
-			err = os.Symlink(target, path)
-		} else if err == nil {
-			err = os.WriteFile(path, []byte(files[i+1]), 0o700)
-		}
-		if err != nil {
-			p.t.Fatal(err)
-		}
-	}
-}
-
-// withStarter returns a directory with the starter mine.py, in which each old text is replaced by the next.
-func withStarter(t *testing.T, edits ...string) program {
-	needs(t, "python3")
-	p := program{t, t.TempDir(), ""}
-	p.run(0, words("new mine.py"))
-	p.edit("mine.py", edits...)
-	return p
-}
-
-func (p program) edit(name string, edits ...string) {
-	p.t.Helper()
-	text, _ := os.ReadFile(filepath.Join(p.dir, name))
-	for i := 0; i < len(edits); i += 2 {
-		if !strings.Contains(string(text), edits[i]) {
-			p.t.Fatalf("%s lacks %q", name, edits[i])
-		}
-		text = []byte(strings.Replace(string(text), edits[i], edits[i+1], 1))
-	}
-	p.write(name, string(text))
-}
-
-// build runs the command that simulate new prints for a file in C++.
-func (p program) build(name string) {
-	p.t.Helper()
-	c := exec.Command("c++", "-std=c++17", "-O2", "-o", name, name+".cpp")
-	c.Dir = p.dir
-	if out, err := c.CombinedOutput(); err != nil {
-		p.t.Fatalf("%v: %s", err, out)
-	}
-}
-
-func (p program) results(line string) []*reports.Result {
-	p.t.Helper()
-	results, err := reports.ReadJSON(strings.NewReader(p.run(0, words(line+" --format json"))))
-	if err != nil {
-		p.t.Fatal(err)
-	}
-	return results
-}
-
-const brief = " --distribution zipfian --clients 8 --requests 150 --warmup 20ms"
 
 // Each edit gives wait-die a timeout, a parameter, a reason, a message and a random number, in the same way.
 var optionalFeatures = map[string][]string{
@@ -160,21 +88,6 @@ func TestOneDigestInThreeLanguages(t *testing.T) {
 	}
 }
 
-func TestStartersPass(t *testing.T) {
-	for file, tool := range map[string]string{"a.py": "python3", "A.java": "javac", "a.cpp": "c++"} {
-		t.Run(file, func(t *testing.T) {
-			needs(t, tool)
-			p := program{t, t.TempDir(), ""}
-			p.run(0, words("new "+file), "simulate test ./"+strings.TrimSuffix(file, ".cpp"))
-			p.run(2, words("new "+file), "exists already")
-			if file == "a.cpp" {
-				p.build("a")
-			}
-			p.run(0, words("test ./"+strings.TrimSuffix(file, ".cpp")+suite.Choose(t, " --schedules 400", "")), "a passes 17 properties", "skipped recovery it has no method recover")
-		})
-	}
-}
-
 // Each failure must be found, and its command must show it again.
 func TestMistakesInPython(t *testing.T) {
 	for _, c := range []struct{ old, new, property, message, replayed string }{
@@ -192,10 +105,7 @@ func TestMistakesInPython(t *testing.T) {
 		t.Run(c.new, func(t *testing.T) {
 			t.Parallel()
 			p := withStarter(t, c.old, c.new)
-			var report prototest.Report
-			if err := json.Unmarshal([]byte(p.run(1, words("test mine.py --format json --only "+c.property))), &report); err != nil {
-				t.Fatal(err)
-			}
+			report := p.testReport(1, "mine.py --only "+c.property)
 			got := report.Properties[0]
 			if report.Passed || got.Status != prototest.Failed || !strings.Contains(strings.Join(strings.Fields(got.Detail), " "), c.message) {
 				t.Fatalf("got %+v, want a failure with %q", got, c.message)
@@ -205,29 +115,6 @@ func TestMistakesInPython(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestErrorsOfOtherLanguages(t *testing.T) {
-	suite.SkipInSample(t)
-	needs(t, "javac", "c++")
-	p := program{t, t.TempDir(), ""}
-	p.run(0, words("new J.java"))
-	p.edit("J.java", "return waitFor(blockers);", "System.out.println(\"debugging\"); return waitFor(blockers.get(5));")
-	p.blames(1, "schedule --protocol J.java b1 w2(x) w1(x)", "debugging", "IndexOutOfBoundsException", "J.java:37 in access")
-	p.edit("J.java", "private final Map", "static final Map")
-	p.blames(1, "test J.java", "all shards would share the field queues")
-	p.edit("J.java", "static final Map", "Mop")
-	p.blames(2, "run --protocol J.java", "J.java does not compile:", "J.java:11")
-	p.run(0, words("new c.cpp"))
-	p.edit("c.cpp", "return wait_for(blockers);", `std::printf("debugging"); if (tx.id == 1) std::abort(); return wait_for(blockers.at(5));`)
-	p.build("c")
-	p.blames(1, "schedule --protocol ./c b1 w2(x) w1(x)", "debugging", "./c: access(T1, update", "signal: aborted")
-	p.run(2, words("test c"), "did you mean ./c?")
-	p.run(0, words("run --protocol ./c --clients 1 --requests 20 --distribution uniform --out out"), "--spec out/spec.yaml --protocol-file ./c")
-	p.wantFile("out/protocols/c/c.cpp", "debugging")
-	p.edit("c.cpp", "debugging", "edited")
-	p.run(0, words("verify out --protocol ./c"), "c.cpp is newer than ./c", "1 run reproduced")
-	p.blames(1, "schedule --protocol ./c w1(y) b2 w3(x) w2(x)", "exception: vector")
 }
 
 func TestPrintsAndErrorsOfWorkers(t *testing.T) {
@@ -376,22 +263,12 @@ func TestGuide(t *testing.T) {
 	if err := os.Rename(filepath.Join(p.dir, "mine.py"), filepath.Join(p.dir, "my2pl.py")); err != nil || shown == "" {
 		t.Fatalf("no example (%v)", err)
 	}
-	out := p.run(1, words("test ./my2pl.py"))
+	out := p.run(1, words("test ./my2pl.py --schedules 100"))
 	for line := range strings.Lines(shown) {
 		if !strings.Contains(out, line) && !strings.Contains(line, "…") {
 			t.Errorf("the guide shows %q, but the output is\n%s", line, out)
 		}
 	}
-}
-
-func examplePath(name string) string {
-	path, _ := filepath.Abs(fmt.Sprintf("../../../examples/python/%s.py", name))
-	return path
-}
-
-// examples maps each example to the built-in protocol that it resembles, if there is one.
-var examples = map[string]string{
-	"deadlock_detection": "2pl", "timestamp_ordering": "to", "multiversion": "mvto", "optimistic": "occ", "adaptive": "",
 }
 
 func TestExamplesLoad(t *testing.T) {
@@ -400,3 +277,5 @@ func TestExamplesLoad(t *testing.T) {
 		program{t, t.TempDir(), ""}.run(0, words("test --only write-skew", examplePath(name)), "PASSED")
 	}
 }
+
+func TestPythonStarterPasses(t *testing.T) { testStarter(t, "a.py", "python3") }

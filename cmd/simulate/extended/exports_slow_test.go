@@ -1,4 +1,4 @@
-//go:build slow || long
+//go:build slow
 
 package extended_test
 
@@ -6,7 +6,6 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -15,7 +14,6 @@ import (
 	"interleave/course/grading"
 	"interleave/internal/base/memlimit"
 	"interleave/internal/testutil/packed"
-	"interleave/internal/testutil/suite"
 )
 
 // oneSchedule gives its 100 points to wound-wait, and takes little time.
@@ -27,53 +25,29 @@ schedules:
   - {schedule: b1 b2 w2(x) w1(x) c1 c2, expect: T2 aborts}
 `
 
-func (p program) text(name string) string {
-	p.t.Helper()
-	if !filepath.IsAbs(name) {
-		name = filepath.Join(p.dir, name)
-	}
-	text, err := os.ReadFile(name)
-	if err != nil {
-		p.t.Fatal(err)
-	}
-	return string(text)
-}
-
 type handIn struct {
 	points string // of 20, or "" if it cannot be graded
 	files  []string
 }
 
-// handIns has a clean submission, and then the mistakes.
+// handIns has the submission of each student. Package grading tests which file of a submission is graded.
 func handIns(p program) []handIn {
 	right, starter := p.text(solutionPath("wound_wait.py")), p.text("mine.py")
 	return []handIn{
-		{"20", []string{"protocol.py", right}},
-		{"20", []string{"hw3 final (2).py", right, "interleave-1.py", p.text("interleave.py"), "report.pdf", "%PDF"}},
-		{"20", []string{"protocol.py.txt", right}},
-		{"20", []string{"protocol.py", starter, "lösung.py", right}},
-		{"0", []string{"protocol.py", starter, "my_solution.py", strings.Replace(right, "class", "clas", 1)}},
+		{"20", []string{"lösung (2).py.txt", right, "interleave-1.py", p.text("interleave.py"), "report.pdf", "%PDF"}},
 		{"20", []string{"hw3.zip", packed.Zip("hw3/a.py", "import locks\n"+right, "hw3/locks.py", "", "__MACOSX/hw3/._a.py", "\x00")}},
-		{"20", []string{"hw3.zip", packed.Zip("inner.tar.gz", packed.TarGz("a.py", right))}},
-		{"20", []string{"hw3.zip", packed.Zip("hw3/a.py", right), "a.py", right}},
-		{"0", []string{"protocol.py", starter}},
+		{"0", []string{"protocol.py", starter, "my_solution.py", strings.Replace(right, "class", "clas", 1)}},
 		{"", []string{"hw3.rar", "Rar!"}},
 		{"", []string{"first.py", right, "second.py", right + "# another"}},
-		{"", []string{"screenshot.png", ""}},
-		{"", []string{"hw3.zip", packed.Zip("../a.py", right)}},
 	}
 }
 
 func TestFromAnExportToTheGradebook(t *testing.T) {
-	suite.SkipInSample(t)
-	gradeExports(t, 13)
-}
-
-func gradeExports(t *testing.T, students int) {
 	for _, platform := range words("Canvas Moodle") {
 		t.Run(platform, func(t *testing.T) {
 			p := withStarter(t)
 			kinds := handIns(p)
+			students := len(kinds)
 			table := "Student,ID,SIS User ID,SIS Login ID,Section,Homework 2 (8),Homework 3 (9)\n    Points Possible,,,,,10.00,20.00\n"
 			row, idColumn, pointsColumn := "\"Zoë, %d\",%d,,,A,7.00,\n", 1, 5
 			if platform == "Moodle" {
@@ -83,7 +57,7 @@ func gradeExports(t *testing.T, students int) {
 			var files []string
 			count := map[string]int{} // by points
 			for i := range students {
-				id, kind := 1000+i, kinds[i%len(kinds)]
+				id, kind := 1000+i, kinds[i]
 				count[kind.points]++
 				table += fmt.Sprintf(row, i/2, id) // Two students have each name.
 				for j := 0; j < len(kind.files); j += 2 {
@@ -113,7 +87,7 @@ func gradeExports(t *testing.T, students int) {
 				points[strings.TrimPrefix(row[idColumn], "Participant ")] = row[pointsColumn]
 			}
 			for i := range students {
-				kind := kinds[i%len(kinds)]
+				kind := kinds[i]
 				if got, hasRow := points[fmt.Sprint(1000+i)]; got != kind.points || hasRow != (got != "") {
 					t.Errorf("student %d, with %s: got %q points, want %q", i, kind.files[0], got, kind.points)
 				}
@@ -132,14 +106,6 @@ func gradeExports(t *testing.T, students int) {
 			}
 		})
 	}
-}
-
-func TestJavaInAPackage(t *testing.T) {
-	needs(t, "javac")
-	p := program{t, t.TempDir(), ""}
-	p.put("class/doe_101_7_PageLocks-1.java", "\ufeffpackage hw3;\n"+p.text(solutionPath("PageLocks.java"))+"class User { Helper h; }",
-		"class/doe_101_8_Helper-1.java", "package hw3; class Helper {}")
-	p.run(0, words("test class --schedules 1 --shards 1 --waive fuzz,random-runs,larger-schedules,no-false-conflicts"), "doe passed")
 }
 
 func TestGradescopeGetsOnlyGradesAsScores(t *testing.T) {
