@@ -4,4 +4,4 @@ package stepwise
 
 import "testing"
 
-func TestMoreTracesExplainTheirWaits(t *testing.T) { checkRandomTraces(t, 40) }
+func TestMoreTracesExplainTheirWaits(t *testing.T) { checkRandomTraces(t, 10) }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/testutil/suite"
 	"interleave/sim/stepwise/trace"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
@@ -87,7 +88,7 @@ func TestTypedStates(t *testing.T) {
 	}
 }
 
-func TestTracesExplainTheirWaits(t *testing.T) { checkRandomTraces(t, 1) }
+func TestTracesExplainTheirWaits(t *testing.T) { checkRandomTraces(t, suite.Choose(t, 1, 40)) }
 
 // checkRandomTraces tests under every protocol that each wait is visible, and that each deadlock has its cycle.
 func checkRandomTraces(t *testing.T, cases int) {
