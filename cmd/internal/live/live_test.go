@@ -22,6 +22,9 @@ type outcome struct {
 	exercise *Exercise
 }
 
+// simulated has the result of each command so far. Most links differ only in their exercise.
+var simulated = map[string]*reports.Result{}
+
 func run(t *testing.T, address string) outcome {
 	t.Helper()
 	l, err := ParseLink(address)
@@ -34,9 +37,13 @@ func run(t *testing.T, address string) outcome {
 	}
 	results := make([]*reports.Result, len(runs))
 	for i := range runs {
-		if results[i], err = sim.Run(t.Context(), runs[i], sim.Options{}); err != nil {
-			t.Fatal(err)
+		command := runs[i].Command()
+		if simulated[command] == nil {
+			if simulated[command], err = sim.Run(t.Context(), runs[i], sim.Options{}); err != nil {
+				t.Fatal(err)
+			}
 		}
+		results[i] = simulated[command]
 	}
 	l.Settings = LinkTo(s).Settings
 	return outcome{l.Ran(results).String(), l.Verdict(results), l.Judge(s, results)}

@@ -6,30 +6,11 @@ import (
 	"testing"
 )
 
-// previews executes an experiment, and returns its first page after each batch but the last.
-func previews(t *testing.T, link string) (pages []page) {
-	t.Helper()
-	var c coordinator
-	s, err := c.start(t.Context(), startParams{link}, nil)
-	for err == nil && !s.Done {
-		var p recordParams
-		for _, j := range s.Jobs {
-			p.Results = append(p.Results, finish(t, j))
-		}
-		if s, err = c.record(t.Context(), p, nil); err == nil && !s.Done {
-			pages = append(pages, s.View.Pages[0])
-		}
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return pages
-}
-
-func TestLoadCurveGrows(t *testing.T) {
+// checkLoadCurveGrows checks the steps between the rounds of a search for peak load.
+func checkLoadCurveGrows(t *testing.T, steps []*step) {
 	var points []int
-	for _, p := range previews(t, "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms") {
-		c := p.Charts[0]
+	for _, s := range steps {
+		c := s.View.Pages[0].Charts[0]
 		if !strings.Contains(c.Title, "latency against throughput") || c.Files != nil || strings.Contains(c.SVG, "No load qualifies") || strings.Contains(c.SVG, "weaker") {
 			t.Fatalf("the first chart is %+v", c)
 		}
@@ -45,8 +26,8 @@ func TestSearchesShowTheirRunsSoFar(t *testing.T) {
 		"command=tune&protocol=occ&vary=backoff&budget=40&minimize=p99": "p99 latency",
 		"command=sensitivity&protocol=occ&vary=fsync":                   "Throughput",
 	} {
-		pages := previews(t, link+"&distribution=uniform&clients=6"+brief)
-		c := pages[len(pages)-1].Charts[0]
+		_, steps := runSteps(t, link+"&distribution=uniform&clients=6"+brief)
+		c := steps[len(steps)-2].View.Pages[0].Charts[0]
 		if bars := c.Groups[0].Bars; c.Title != want || bars[0].Value.Mark.At >= bars[1].Value.Mark.At {
 			t.Errorf("%s: the chart is %+v", link, c)
 		}

@@ -12,6 +12,7 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	_ "interleave/internal/testutil/tuned"
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/stats"
@@ -40,19 +41,27 @@ func finish(t *testing.T, j job) finishedJob {
 // run executes an experiment as the page does, and returns its first and its last step.
 func run(t *testing.T, link string) (c *coordinator, first, last *step) {
 	t.Helper()
+	c, steps := runSteps(t, link)
+	return c, steps[0], steps[len(steps)-1]
+}
+
+// runSteps is like run, but also returns the step after each batch.
+func runSteps(t *testing.T, link string) (c *coordinator, steps []*step) {
+	t.Helper()
 	c = &coordinator{}
-	first, err := c.start(t.Context(), startParams{link}, nil)
-	for last = first; err == nil && !last.Done; {
+	s, err := c.start(t.Context(), startParams{link}, nil)
+	for err == nil && !s.Done {
+		steps = append(steps, s)
 		var p recordParams
-		for _, j := range last.Jobs {
+		for _, j := range s.Jobs {
 			p.Results = append(p.Results, finish(t, j))
 		}
-		last, err = c.record(t.Context(), p, nil)
+		s, err = c.record(t.Context(), p, nil)
 	}
 	if err != nil {
 		t.Fatalf("%s: %v", link, err)
 	}
-	return c, first, last
+	return c, append(steps, s)
 }
 
 func runsOf(t *testing.T, address string) []spec.Run {
@@ -225,14 +234,14 @@ func TestTimelineLinks(t *testing.T) {
 		}
 		got, want := map[string]bool{}, map[string]bool{}
 		for _, l := range slices.DeleteFunc(links, func(l string) bool { return l == "" }) {
-			for _, r := range inPool(t, l) {
-				got[r.Digest] = true
+			for _, r := range runsOf(t, l) {
+				got[r.Command()] = true
 			}
 		}
-		results := inPool(t, link+brief)
-		for _, r := range results {
-			if r.Setting("seed") == results[0].Setting("seed") {
-				want[r.Digest] = true
+		runs := runsOf(t, link+brief)
+		for _, r := range runs {
+			if r.Get("seed") == runs[0].Get("seed") {
+				want[r.Command()] = true
 			}
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
@@ -257,7 +266,9 @@ func TestDefaultExperiment(t *testing.T) {
 
 func TestPeakLoad(t *testing.T) {
 	const link = "protocol=2pl&distribution=uniform&keys=4&ops=1&shards=1&replication=none&requests=100&clients=peak&subject-to=p99<2ms"
-	c, first, last := run(t, link)
+	c, steps := runSteps(t, link)
+	first, last := steps[0], steps[len(steps)-1]
+	checkLoadCurveGrows(t, steps[1:len(steps)-1])
 	if first.Stage != "Searching for peak load" || first.Fraction != 0 {
 		t.Errorf("the first stage is %q, with %v of an unknown total", first.Stage, first.Fraction)
 	}

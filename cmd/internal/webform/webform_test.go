@@ -101,10 +101,11 @@ func TestSuggestedSweepsRun(t *testing.T) {
 
 func TestTasksRun(t *testing.T) {
 	c := catalog(t)
-	const base = "protocol=2pl,to,occ&distribution=zipfian&theta=0.9&command="
+	const settings = "&distribution=zipfian&theta=0.9&command="
+	const base = "protocol=2pl" + settings
 	var actions, links []string
 	for _, task := range c.Tasks {
-		actions = append(actions, described(t, base+task.Command+"&"+task.Start).Action)
+		actions = append(actions, described(t, "protocol=2pl,to,occ"+settings+task.Command+"&"+task.Start).Action)
 		for _, name := range task.Candidates {
 			links = append(links, base+task.Command+"&vary="+name)
 		}
