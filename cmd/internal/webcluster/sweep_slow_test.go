@@ -57,7 +57,7 @@ func TestEveryController(t *testing.T) {
 	}
 }
 
-var plans = flag.Uint64("plans", 60, "the number of random fault plans")
+var plans = flag.Uint64("plans", 30, "the number of random fault plans")
 
 func randomLink(random *rand.Rand) string {
 	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }

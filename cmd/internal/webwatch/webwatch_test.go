@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -18,12 +19,19 @@ import (
 
 const small = "protocol=2pl,occ&distribution=zipfian&theta=0.9&replication=quorum&requests=150&warmup=50ms"
 
+// compared has the comparison of each link so far, which the tests only read.
+var compared sync.Map
+
 func mustCompare(t *testing.T, link string) *Comparison {
 	t.Helper()
+	if c, ok := compared.Load(link); ok {
+		return c.(*Comparison)
+	}
 	c, err := Compare(t.Context(), link)
 	if err != nil {
 		t.Fatal(err)
 	}
+	compared.Store(link, c)
 	return c
 }
 
