@@ -21,9 +21,9 @@ import (
 	"time"
 )
 
-// patience bounds every answer of a browser. It is generous, since no test may depend
-// on how fast the machine is.
-const patience = 3 * time.Minute
+// patience bounds every answer of a browser. It only guards against a hang, since no test
+// may depend on how fast the machine is.
+const patience = 5 * time.Minute
 
 // A Look is how a page is shown. The zero value is a light page, 1,280 by 900 pixels.
 type Look struct {
@@ -58,7 +58,7 @@ func program(t testing.TB, variable string, names ...string) string {
 }
 
 // Each runs the test in every browser, as a subtest with the browser's name. Where a
-// browser is missing its subtest is skipped.
+// browser is missing its subtest is skipped. It is for long tests: slow tests need only Chromium.
 func Each(t *testing.T, look Look, test func(t *testing.T, p *Page)) {
 	t.Helper()
 	for _, kind := range []Kind{Chromium, Firefox} {

@@ -3,7 +3,6 @@
 package browser
 
 import (
-	"encoding/base64"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -136,6 +135,12 @@ func (p *Page) Eval(expression string, into any) {
 	}
 }
 
+// Leave evaluates an expression that replaces the page, and does not wait for the new one.
+func (p *Page) Leave(expression string) {
+	// The browser reports an error if the page is gone before it has answered.
+	_ = p.wire.try("script.evaluate", object{"expression": expression, "target": object{"context": p.context}, "awaitPromise": false}, nil)
+}
+
 // Text returns the text that an element shows. It is picked by a CSS selector.
 func (p *Page) Text(selector string) string {
 	p.t.Helper()
@@ -179,7 +184,7 @@ func (p *Page) becomesTrue(expression string) (held bool) {
 // WaitAcrossReloads is Wait for a page that may reload itself, or that takes minutes.
 func (p *Page) WaitAcrossReloads(expression string) {
 	p.t.Helper()
-	for end := time.Now().Add(longestWait); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(longestWait); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
 		var answer struct{ Result struct{ Value bool } }
 		params := object{"expression": "Boolean(" + expression + ")", "target": object{"context": p.context}, "awaitPromise": false}
 		if p.wire.try("script.evaluate", params, &answer) == nil && answer.Result.Value {
@@ -187,20 +192,6 @@ func (p *Page) WaitAcrossReloads(expression string) {
 		}
 	}
 	p.t.Fatalf("waited in vain for %s\nthe page shows:\n%s", expression, p.Text("body"))
-}
-
-// Screenshot writes a picture of the whole page, as far down as it goes, to a PNG file.
-func (p *Page) Screenshot(file string) {
-	p.t.Helper()
-	var shot struct{ Data string }
-	p.wire.call("browsingContext.captureScreenshot", object{"context": p.context, "origin": "document"}, &shot)
-	png, err := base64.StdEncoding.DecodeString(shot.Data)
-	if err == nil {
-		err = os.WriteFile(file, png, 0o600)
-	}
-	if err != nil {
-		p.t.Fatal(err)
-	}
 }
 
 // Download clicks an element, waits until the browser has saved the named file, and returns its content.

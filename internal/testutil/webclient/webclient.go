@@ -2,12 +2,10 @@
 package webclient
 
 import (
-	"context"
 	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/coder/websocket"
 	"github.com/coder/websocket/wsjson"
@@ -56,11 +54,9 @@ func (w *Worker) Send(method string, params any) {
 // Await returns the next message of a kind, or the failure of the worker.
 func (w *Worker) Await(kind string) Message {
 	w.t.Helper()
-	ctx, cancel := context.WithTimeout(w.t.Context(), time.Minute)
-	defer cancel()
 	for {
 		var m Message
-		if err := wsjson.Read(ctx, w.conn, &m); err != nil {
+		if err := wsjson.Read(w.t.Context(), w.conn, &m); err != nil {
 			w.t.Fatalf("waiting for %s: %v", kind, err)
 		}
 		if m.Kind == kind || m.Kind == "failure" {
