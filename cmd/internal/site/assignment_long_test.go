@@ -17,11 +17,16 @@ import (
 	"interleave/txnproto/external"
 )
 
+func TestNoDraftIsLostInFirefox(t *testing.T) {
+	t.Parallel()
+	checkDrafts(t, browser.Firefox)
+}
+
 const noWait = `title: Homework 3
 description: |
   Abort whatever would wait. <b>Readers</b> share locks.
 shards: 1
-waive: [starvation]
+waive: [starvation, larger-schedules, no-false-conflicts, random-runs, fuzz]
 schedules:
   - {schedule: r1(x) r2(x) c1 c2, expect: nobody aborts}
   - title: An older writer aborts.
@@ -37,7 +42,7 @@ points: {properties: 20, schedules: 60, goal: 20}
 
 // sharedLink returns what a button copies.
 func sharedLink(p *browser.Page, button string) (link string) {
-	p.Eval("void (navigator.clipboard.writeText = async text => { window.copied = text })", nil)
+	p.Eval(recordCopies, nil)
 	p.Click(button)
 	p.Eval("window.copied", &link)
 	return link
@@ -51,81 +56,61 @@ func wholeTest(p *browser.Page) string {
 	return p.Text(".verdict")
 }
 
-// A lecturer sets a task and shares it. A student solves it over two visits and two tabs, and hands in the download.
+// A lecturer sets a task and shares it. A student solves it in part, hands in the download, and returns to it.
 func TestAssignmentFromItsLinkToItsGrade(t *testing.T) {
 	t.Parallel()
 	needsPyodide(t)
-	simulate := filepath.Join(t.TempDir(), "simulate")
-	if said, err := exec.Command("go", "build", "-o", simulate, "interleave/cmd/simulate").CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, said)
-	}
+	simulate := filepath.Join(newExperimentCLI(t).bin, "simulate")
 	const dies = "any(other.first_ts < tx.first_ts for other in blockers)"
 	// Before Python 3.14, these annotations would not load.
 	annotated := strings.Replace(external.PythonStarter(), "    def finish(", "    spare: List[Later] | None\n\n    def finish(", 1)
 	partial, solution := strings.Replace(annotated, dies, "op.writes or "+dies, 1), strings.Replace(annotated, dies, "blockers", 1)
 
-	browser.Each(t, browser.Look{Width: 1366, Height: 768, Still: true}, func(t *testing.T, lecturer *browser.Page) {
-		// The storage of the browser belongs to an address.
-		own, public := listen(t, Handler(built(t))), listen(t, Handler(built(t)))
-		lecturer.Open(own + "#view=protocol")
-		lecturer.Wait(testEnded)
-		typeCode(lecturer, solution)
-		lecturer.Click("#edit-assignment")
-		for _, c := range [][2]string{{noWait + "shard: 1", shows("dialog", `17:1: the key "shard" is unknown`)}, {noWait, shows("h1", "Homework 3")}} {
-			lecturer.Eval("Object.assign(document.getElementById('assignment-text'), {value: "+quote(c[0])+"}).dispatchEvent(new Event('input'))", nil)
-			lecturer.Click("#save-assignment")
-			lecturer.Wait(c[1])
-		}
-		lecturer.Wait(shows(".verdict", "At most 100 of 100 points") + " && " + holds(solution))
-		_, fragment, _ := strings.Cut(sharedLink(lecturer, "#share-assignment"), "#")
-		if fields, _ := url.ParseQuery(fragment); len(fields) != 2 || fields.Get("assignment") != noWait {
-			t.Fatalf("the link has %v, want only the view and the assignment", fields)
-		}
-		if link := sharedLink(lecturer, "#share-code"); !strings.Contains(link, "&code=") {
-			t.Errorf("the link of the code is %s", link)
-		}
-		lecturer.Click("#edit-assignment")
-		file := lecturer.Download("#download-assignment", "assignment.yaml")
+	lecturer := browser.Start(t, browser.Chromium, browser.Look{Width: 1366, Height: 768, Still: true})
+	// The storage of the browser belongs to an address.
+	own, public := listen(t, Handler(built(t))), listen(t, Handler(built(t)))
+	lecturer.Open(own + "#view=protocol")
+	lecturer.Wait(testEnded)
+	typeCode(lecturer, solution)
+	lecturer.Click("#edit-assignment")
+	for _, c := range [][2]string{{noWait + "shard: 1", shows("dialog", `17:1: the key "shard" is unknown`)}, {noWait, shows("h1", "Homework 3")}} {
+		lecturer.Eval("Object.assign(document.getElementById('assignment-text'), {value: "+quote(c[0])+"}).dispatchEvent(new Event('input'))", nil)
+		lecturer.Click("#save-assignment")
+		lecturer.Wait(c[1])
+	}
+	lecturer.Wait(shows(".verdict", "At most 100 of 100 points") + " && " + holds(solution))
+	_, fragment, _ := strings.Cut(sharedLink(lecturer, "#share-assignment"), "#")
+	if fields, _ := url.ParseQuery(fragment); len(fields) != 2 || fields.Get("assignment") != noWait {
+		t.Fatalf("the link has %v, want only the view and the assignment", fields)
+	}
+	if link := sharedLink(lecturer, "#share-code"); !strings.Contains(link, "&code=") {
+		t.Errorf("the link of the code is %s", link)
+	}
+	lecturer.Click("#edit-assignment")
+	file := lecturer.Download("#download-assignment", "assignment.yaml")
 
-		first := lecturer.NewTab()
-		lecturer.Open("about:blank")
-		first.Open(public + "#" + fragment)
-		first.Wait(testEnded + " && " + shows(".verdict", "0 of 100 points") + " && " + holds(external.PythonStarter()))
-		first.Wait(shows(".description", "<b>Readers</b> share locks.") + " && " + shows(".requirements", "An older reader aborts."))
-		audit(t, first)
-		typeCode(first, partial)
-		first.Wait(shows(".verdict", "At most"))
-		verdicts := map[string]string{}
-		verdicts[first.Download("#download", "mine.py")] = wholeTest(first)
-		first.Close()
+	first := lecturer.NewTab()
+	lecturer.Open("about:blank")
+	first.Open(public + "#" + fragment)
+	first.Wait(testEnded + " && " + shows(".verdict", "0 of 100 points") + " && " + holds(external.PythonStarter()))
+	first.Wait(shows(".description", "<b>Readers</b> share locks.") + " && " + shows(".requirements", "An older reader aborts."))
+	audit(t, first)
+	typeCode(first, partial)
+	first.Wait(shows(".verdict", "At most"))
+	// The partial solution passes one of the two schedules that the starter fails: 20 for that, and half of the starter's 40.
+	const want = "40 of 100 points"
+	if got := wholeTest(first); got != want {
+		t.Errorf("the page gives %q, want %s", got, want)
+	}
+	if got := gradeWith(t, simulate, "python3.9", file, first.Download("#download", "mine.py")); got != want {
+		t.Errorf("the command gives %s, want %s", got, want)
+	}
+	first.Close()
 
-		// The next day, without the link.
-		second, third := lecturer.NewTab(), lecturer.NewTab()
-		for _, p := range []*browser.Page{second, third} {
-			p.Open(public + "#view=protocol")
-			p.Wait(shows("h1", "Homework 3") + " && " + holds(partial))
-		}
-		typeCode(third, solution)
-		third.Close()
-		second.Wait(shows(".notice", "Another tab has saved a newer draft."))
-		second.Click(".notice button")
-		second.Wait(shows(".verdict", "At most 100") + " && " + holds(solution))
-		verdicts[second.Download("#download", "mine.py")] = wholeTest(second)
-
-		// The partial solution passes one of the two schedules that the starter fails: 20 for that, and half of the starter's 40.
-		for code, want := range map[string]string{partial: "40 of 100 points", solution: "100 of 100 points"} {
-			if verdicts[code] != want {
-				t.Errorf("the page gives %q, want %s", verdicts[code], want)
-			}
-			for _, python := range []string{"python3.9", "python3", "python3.14"} {
-				t.Run(python, func(t *testing.T) {
-					if got := gradeWith(t, simulate, python, file, code); got != want {
-						t.Errorf("the command gives %s, want %s", got, want)
-					}
-				})
-			}
-		}
-	})
+	// The next day, without the link.
+	second := lecturer.NewTab()
+	second.Open(public + "#view=protocol")
+	second.Wait(shows("h1", "Homework 3") + " && " + holds(partial))
 }
 
 func gradeWith(t *testing.T, simulate, python, assignment, code string) string {

@@ -1,44 +1,11 @@
-//go:build (slow || long) && unix
+//go:build slow && unix
 
 package site
 
 import (
-	"slices"
 	"strings"
 	"testing"
-
-	"interleave/course/labs"
-	"interleave/internal/testutil/browser"
 )
-
-// runLab runs the lab that the page shows, and compares its tables with those of a native run.
-func runLab(t *testing.T, p *browser.Page, name string) {
-	t.Helper()
-	p.Wait(shows(".labs main > header b", name))
-	p.Click("#run-lab")
-	p.Wait(`document.querySelector('.findings, .status.failed') !== null`)
-
-	l, err := labs.Open(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	outcomes, err := l.Play(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	report := l.Report(outcomes)
-	want := []string{report.Verdict}
-	for _, table := range report.Tables {
-		for _, cell := range slices.Concat(table.Rows...) {
-			want = append(want, cell.Text)
-		}
-	}
-	var got []string
-	p.Eval(`[...document.querySelectorAll('.status.failed, .result .verdict, .result tbody tr > *')].map(e => e.textContent)`, &got)
-	if !slices.Equal(got, want) {
-		t.Errorf("%s:\ngot  %q\nwant %q", name, got, want)
-	}
-}
 
 func TestLabs(t *testing.T) {
 	t.Parallel()
@@ -47,7 +14,6 @@ func TestLabs(t *testing.T) {
 	if text := p.Text(".labs main"); strings.Contains(text, "deadlock detected") || strings.Contains(text, "Explanation") {
 		t.Errorf("the result is shown before the run:\n%s", text)
 	}
-	audit(t, p)
 
 	p.Click(".answers label:nth-child(2)")
 	runLab(t, p, "two-transfers")

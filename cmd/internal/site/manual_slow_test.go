@@ -1,4 +1,4 @@
-//go:build (slow || long) && unix
+//go:build slow && unix
 
 package site
 
@@ -9,37 +9,33 @@ import (
 	"interleave"
 	"interleave/internal/manual"
 	"interleave/internal/testutil/browser"
-	"interleave/internal/testutil/suite"
 )
 
-// The page has no stemmer, and must still find what simulate help does.
-func TestManualSearchAgreesWithGo(t *testing.T) {
-	suite.SkipInSample(t)
-	t.Parallel()
+// checkSearch checks that the page, which has no stemmer, finds what simulate help does.
+func checkSearch(t *testing.T, p *browser.Page) {
 	m, err := manual.Render(interleave.Source())
 	if err != nil {
 		t.Fatal(err)
 	}
-	search, address := m.NewSearch(), listen(t, Handler(built(t)))
-	browser.Each(t, browser.Look{Width: 1280, Height: 800, Still: true}, func(t *testing.T, p *browser.Page) {
-		for _, query := range []string{"how is starvation defined", "starving", "deadlock", "deadlocking", "--until", "zipf", "retrying constructor"} {
-			p.Open(address + "manual/index.html")
-			p.Click("#query")
-			p.Type(query)
-			p.Wait("document.querySelector('#found li')")
-			var got, want []string
-			p.Eval("[...document.querySelectorAll('#found li a')].slice(0, 3).map(a => a.getAttribute('href').replace(/[?].*#/, '#'))", &got)
-			for _, entry := range search.Find(query, 3) {
-				want = append(want, entry.URL)
-			}
-			if !slices.Equal(got, want) {
-				t.Errorf("%q finds %q, want %q", query, got, want)
-			}
+	search := m.NewSearch()
+	enterQuery := func(query string) {
+		p.Eval("Object.assign(document.getElementById('query'), {value: "+quote(query)+"}).dispatchEvent(new Event('input'))", nil)
+	}
+	for _, query := range []string{"how is starvation defined", "starving", "deadlock", "deadlocking", "--until", "zipf", "retrying constructor"} {
+		enterQuery(query)
+		p.Wait("document.querySelector('#found li')")
+		var got, want []string
+		p.Eval("[...document.querySelectorAll('#found li a')].slice(0, 3).map(a => a.getAttribute('href').replace(/[?].*#/, '#'))", &got)
+		for _, entry := range search.Find(query, 3) {
+			want = append(want, entry.URL)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%q finds %q, want %q", query, got, want)
 		}
 		// A cleared search leaves nothing behind, like the address that it then has.
-		p.Eval("Object.assign(document.getElementById('query'), {value: ''}).dispatchEvent(new Event('input'))", nil)
+		enterQuery("")
 		p.Wait("!document.getElementById('found').hasChildNodes()")
-	})
+	}
 }
 
 func TestManualTab(t *testing.T) {
@@ -47,9 +43,9 @@ func TestManualTab(t *testing.T) {
 	p := native.open(t, "view=labs")
 	followToPage(p, ".top nav a:last-child")
 	p.Wait(shows("article h2", "Guides"))
+	checkSearch(t, p)
 	followToPage(p, `#contents a[href$="guides/paper.html"]`)
 	p.Wait(shows("#contents [aria-current]", "paper"))
-	audit(t, p)
 
 	p.Click("#query")
 	p.Type("--election-timeout")

@@ -1,4 +1,4 @@
-//go:build (slow || long) && unix
+//go:build slow && unix
 
 package site
 
@@ -94,7 +94,7 @@ func TestNativeWorkersEndWithThePage(t *testing.T) {
 	}))
 	expectWorkers := func(n int32) {
 		t.Helper()
-		for deadline := time.Now().Add(30 * time.Second); workers.Load() != n; time.Sleep(10 * time.Millisecond) {
+		for deadline := time.Now().Add(patience); workers.Load() != n; time.Sleep(10 * time.Millisecond) {
 			if time.Now().After(deadline) {
 				t.Fatalf("there are %d workers, want %d", workers.Load(), n)
 			}
@@ -153,7 +153,7 @@ func TestVisitorBehindASilentProxy(t *testing.T) {
 func TestOtherSiteNeedsConfirmation(t *testing.T) {
 	t.Parallel()
 	// A page cannot be queried while it is being replaced, so each page reports itself with a request.
-	site, shown := nativeHandler(t), make(chan bool, 10)
+	site, shown := native.handler(t), make(chan bool, 10)
 	link := listen(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		site.ServeHTTP(w, r)
 		switch {
@@ -167,16 +167,16 @@ func TestOtherSiteNeedsConfirmation(t *testing.T) {
 		t.Helper()
 		select {
 		case <-shown:
-		case <-time.After(time.Minute):
+		case <-time.After(patience):
 			t.Fatal("no page has loaded")
 		}
 	}
 	other := listen(t, Handler(map[string][]byte{"index.html": []byte(`<!doctype html><link rel="icon" href="data:,">`)}))
 	p := browser.Start(t, browser.Chromium, browser.Look{Still: true})
 	p.Open(other)
-	p.Eval("void setTimeout(() => location.assign('"+link+"'), 100)", nil)
+	p.Leave("location.assign('" + link + "')")
 	awaitPage()
-	p.Eval("void setTimeout(button => button.click(), 100, document.getElementById('confirm'))", nil)
+	p.Leave("document.getElementById('confirm').click()")
 	awaitPage()
 	p.Wait("document.getElementById('catalog') && location.href.startsWith('" + link + "')")
 }

@@ -1,4 +1,4 @@
-//go:build (slow || long) && unix
+//go:build slow && unix
 
 package site
 
@@ -27,8 +27,9 @@ func TestUnpackRandomBytes(t *testing.T) {
 		}
 		module = append(binary.AppendUvarint(append(module, byte(9+random.IntN(3))), uint64(len(body))), body...)
 	}
+	script, _ := static.ReadFile("static/lib/unpack.js")
 	p := browser.Start(t, browser.Chromium, browser.Look{})
-	p.Open(listen(t, Handler(map[string][]byte{"index.html": nil, "unpack.js": built(t)["lib/unpack.js"], "random.bin": pack(module)})))
+	p.Open(listen(t, Handler(map[string][]byte{"index.html": nil, "unpack.js": script, "random.bin": pack(module)})))
 	var got []byte
 	p.Eval("import('./unpack.js').then(async m => [...await m.unpack((await fetch('random.bin')).body)])", &got)
 	if !bytes.Equal(got, module) {

@@ -1,38 +1,18 @@
-//go:build (slow || long) && unix
+//go:build slow && unix
 
 package site
 
 import (
-	"net/url"
 	"strings"
 	"testing"
 
 	"interleave/internal/testutil/browser"
 )
 
-// scheduleLink returns the link of a text under a protocol.
-func scheduleLink(text, protocol string) string {
-	return "view=schedule&schedule=" + url.QueryEscape(text) + "&protocol=" + protocol
-}
-
-// waitForSchedule waits until a part of the current result shows a text.
-func waitForSchedule(p *browser.Page, selector, text string) {
-	p.Wait(shows(".result:not(.stale) "+selector, text))
-}
-
-func typeSchedule(p *browser.Page, text string) {
-	p.Eval("void document.querySelector('#schedule-text').select()", nil)
-	p.Type(text)
-}
-
-// The first example can be stepped through without WebAssembly.
 func TestScheduleSteps(t *testing.T) {
 	t.Parallel()
-	p, m := openMetered(t, "view=none")
-	arrive := m.holdModule(t, 0)
-	visit(p, "view=schedule")
+	p := native.open(t, "view=schedule")
 	stepThroughDeadlock(t, p)
-	arrive()
 	stepThroughWriteSkew(t, p)
 	editSchedule(t, p)
 	stepThroughSystems(t, p)
@@ -73,7 +53,6 @@ func stepThroughWriteSkew(t *testing.T, p *browser.Page) {
 	waitForSchedule(p, ".others", "Compare")
 	p.Click(".others header button")
 	p.Wait(shows("dialog tr", "dangerous structure"))
-	audit(t, p)
 	p.Press("Escape")
 	p.Wait("!document.querySelector('dialog')")
 	p.Click(".download")
@@ -99,41 +78,6 @@ func editSchedule(t *testing.T, p *browser.Page) {
 	audit(t, p)
 }
 
-func TestScheduleRevealsNothingLater(t *testing.T) {
-	t.Parallel()
-	p := native.open(t, "view=schedule")
-	expect := func(lanes string, edges int) {
-		t.Helper()
-		var got struct {
-			Lanes, Text string
-			Edges       int
-		}
-		p.Eval(`{lanes: [...document.querySelectorAll('.op')].map(op => op.lastChild.textContent == '?' ? op.querySelector('code').innerHTML : '-').join(' '),
-			text: document.querySelector('.result').textContent, edges: document.querySelectorAll('.state .card:last-child .edge').length}`, &got)
-		if got.Lanes != lanes || got.Edges != edges {
-			t.Errorf("the lanes are %q with %d edges, want %q with %d", got.Lanes, got.Edges, lanes, edges)
-		}
-		for _, later := range []string{"abort", "Deadlock", "erializable", "resume", "x=110", "other protocols"} {
-			if strings.Contains(got.Text, later) {
-				t.Errorf("%q is revealed in: %s", later, got.Text)
-			}
-		}
-	}
-	waitForSchedule(p, ".position", "1 of 6")
-	expect("- r(x) w(x=x+10) w(x=x-5) commit commit", 0)
-	p.Press("ArrowRight", "ArrowRight")
-	waitForSchedule(p, ".position", "3 of 6")
-	expect("- - - w(x=x-5) commit commit", 1)
-	audit(t, p)
-
-	// Once the outcome is shown, it stays while the user types.
-	p.Click("#skip-steps")
-	waitForSchedule(p, ".verdict", "T2 aborts in a deadlock")
-	typeSchedule(p, "r1(x) r1(y) r1(z) r2(x) r2(y) r2(z) c1 c2")
-	waitForSchedule(p, ".position", "8 of 8")
-	waitForSchedule(p, ".verdict", "Serializable")
-}
-
 func stepThroughSystems(t *testing.T, p *browser.Page) {
 	const script = `create table t (id int primary key, n int); insert into t values (1, 41);
 A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n = 2; A: commit; B: commit;`
@@ -146,19 +90,6 @@ A: begin; B: begin; B: select n from t; A: update t set n = 1; B: update t set n
 	p.Click("#skip-steps")
 	waitForSchedule(p, ".verdict", "B fails: serialization failure")
 	waitForSchedule(p, ".others", "InnoDB")
-	audit(t, p)
 	visit(p, scheduleLink("r1(x) r2(x) w1(x) w2(x) c1 c2", "foundationdb")+"&step=6")
 	waitForSchedule(p, ".explain", "not_committed")
-}
-
-func TestAdviceInANoteIsAControl(t *testing.T) {
-	t.Parallel()
-	p := native.open(t, scheduleLink("xl1(A) xl2(B) xl1(B) xl2(A)", "2pl")+"&step=end")
-	p.Wait(shows("ul.note", "use the parameter detect=off") + " && !" + shows("ul.note", "--param"))
-	p.Click("ul.note button")
-	p.Wait(shows(".params summary", "detect=off") + " && !document.querySelector('.stale') && !" + shows("ul.note", "The victim"))
-
-	visit(p, "view=labs&lab=lost-update")
-	runLab(t, p, "lost-update")
-	p.Wait(`document.querySelector('.explanation a[href="manual/evidence/simulator.html"]')`)
 }

@@ -1,4 +1,4 @@
-// What a walk does in a page: it takes a random action, and describes the screen. See walk_slow_test.go.
+// What a walk does in a page: it takes a random action, and describes the screen. See walk_long_test.go.
 ({
 	/** Returns a line for each element and text, except for those in the elements that a selector matches. */
 	screen(ignored) {

@@ -1,4 +1,4 @@
-//go:build (slow || long) && unix
+//go:build long && unix
 
 package site
 

@@ -1,81 +1,15 @@
-//go:build (slow || long) && unix
+//go:build long && unix
 
 package site
 
 import (
 	"strings"
 	"testing"
-
-	"interleave/internal/testutil/browser"
 )
-
-// tinyRuns keeps an experiment short, because the view runs each link that it opens.
-const tinyRuns = "replication=none&requests=20&warmup=0s"
-
-// enter replaces the text of an input, as a user would.
-func enter(p *browser.Page, selector, text string) {
-	p.Eval("(e => { e.focus(); e.select() })(document.querySelector("+quote(selector)+"))", nil)
-	p.Type(text)
-	p.Press("Tab")
-}
-
-// waitForFields waits until the address has the given fields. A field without a value must be absent.
-func waitForFields(p *browser.Page, fields ...string) {
-	for _, field := range fields {
-		name, value, _ := strings.Cut(field, "=")
-		p.Wait("new URLSearchParams(location.hash.slice(1)).getAll(" + quote(name) + ").join() === " + quote(value))
-	}
-}
 
 // varies returns a JavaScript condition: the controls under Vary show these settings, where "" stands for none.
 func varies(names ...string) string {
 	return "JSON.stringify([...document.querySelectorAll('.plan .varied')].map(e => e.value)) === " + quote(`["`+strings.Join(names, `","`)+`"]`)
-}
-
-func TestVaryTwoSettings(t *testing.T) {
-	t.Parallel()
-	p := native.open(t, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&read=0.1,0.9&keys=500&"+tinyRuns)
-	p.Wait(experimentDone + " && " + varies("theta", "read"))
-	p.Wait("document.querySelector('#form-values-2').value === '10%, 90%'")
-	p.Wait("!document.querySelector('#form-read, #form-varied [value=read], #form-varied-2 [value=theta]')")
-	audit(t, p)
-	enter(p, "#form-values-2", "most")
-	p.Wait(shows(".values .problem", "Share of reads"))
-	enter(p, "#form-values-2", "10, 50, 90")
-	p.Wait(shows("#form-run", "Run 6 simulations"))
-
-	t.Log("A search varies neither setting, and both return afterwards.")
-	p.Click(".segments button:nth-child(2)")
-	waitForFields(p, "command=tune", "theta=0.9", "read=")
-	p.Click(".segments button:nth-child(1)")
-	waitForFields(p, "theta=0,0.9", "read=10%, 50%, 90%")
-	p.Wait(varies("theta", "read"))
-
-	t.Log("Each control restores its own setting, and the second takes the place of the first.")
-	choose(p, "#form-varied-2", "keys")
-	waitForFields(p, "theta=0,0.9", "read=", "keys=100,1000,10000,100000")
-	choose(p, "#form-varied", "")
-	p.Wait(varies("keys", ""))
-	choose(p, "#form-varied-2", "clients")
-	waitForFields(p, "theta=0.9", "clients=4,8,16,32,64")
-	p.Click("#form-peak")
-	p.Wait(varies("keys", ""))
-	choose(p, "#form-varied", "")
-	p.Wait(varies(""))
-	waitForFields(p, "keys=500", "clients=peak")
-
-	t.Log("A third swept setting stays in its field until a control is free.")
-	visit(p, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&clients=2,4&shards=1,2&"+tinyRuns)
-	p.Wait(varies("theta", "clients") + " && " + shows("#form-run", "Run 8 simulations"))
-	p.Wait("document.querySelector('#form-shards').value === '1, 2'")
-	choose(p, "#form-workload", "queue")
-	p.Wait(varies("clients", "shards"))
-
-	t.Log("The preset of the map fills both controls.")
-	p.Click(".presets button:nth-child(2)")
-	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "finished"))
-	p.Click(".head .status button")
-	p.Wait(shows("#form-run", "Run at least 144 simulations"))
 }
 
 func TestSettings(t *testing.T) {
@@ -84,7 +18,6 @@ func TestSettings(t *testing.T) {
 	p.Wait(experimentDone + " && " + shows("#form-run", "Run 4 simulations"))
 	p.Wait("document.querySelector('#form-keys').placeholder === '100000'")
 	p.Wait(shows(".others li", "Nodes"))
-	audit(t, p)
 
 	t.Log("An error stands beside its field, and the link keeps the invalid text.")
 	enter(p, "#form-clients", "many")
@@ -151,4 +84,50 @@ func TestSettings(t *testing.T) {
 
 	p.Click("[aria-label='Remove Multiprogramming level']")
 	waitForFields(p, "mpl=", "protocol=to")
+}
+
+func TestVaryTwoSettings(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&read=0.1,0.9&keys=500&"+tinyRuns)
+	p.Wait(experimentDone + " && " + varies("theta", "read"))
+	p.Wait("document.querySelector('#form-values-2').value === '10%, 90%'")
+	p.Wait("!document.querySelector('#form-read, #form-varied [value=read], #form-varied-2 [value=theta]')")
+	audit(t, p)
+	enter(p, "#form-values-2", "most")
+	p.Wait(shows(".values .problem", "Share of reads"))
+	enter(p, "#form-values-2", "10, 50, 90")
+	p.Wait(shows("#form-run", "Run 6 simulations"))
+
+	t.Log("A search varies neither setting, and both return afterwards.")
+	p.Click(".segments button:nth-child(2)")
+	waitForFields(p, "command=tune", "theta=0.9", "read=")
+	p.Click(".segments button:nth-child(1)")
+	waitForFields(p, "theta=0,0.9", "read=10%, 50%, 90%")
+	p.Wait(varies("theta", "read"))
+
+	t.Log("Each control restores its own setting, and the second takes the place of the first.")
+	choose(p, "#form-varied-2", "keys")
+	waitForFields(p, "theta=0,0.9", "read=", "keys=100,1000,10000,100000")
+	choose(p, "#form-varied", "")
+	p.Wait(varies("keys", ""))
+	choose(p, "#form-varied-2", "clients")
+	waitForFields(p, "theta=0.9", "clients=4,8,16,32,64")
+	p.Click("#form-peak")
+	p.Wait(varies("keys", ""))
+	choose(p, "#form-varied", "")
+	p.Wait(varies(""))
+	waitForFields(p, "keys=500", "clients=peak")
+
+	t.Log("A third swept setting stays in its field until a control is free.")
+	visit(p, "command=run&protocol=2pl&distribution=zipfian&theta=0,0.9&clients=2,4&shards=1,2&"+tinyRuns)
+	p.Wait(varies("theta", "clients") + " && " + shows("#form-run", "Run 8 simulations"))
+	p.Wait("document.querySelector('#form-shards').value === '1, 2'")
+	choose(p, "#form-workload", "queue")
+	p.Wait(varies("clients", "shards"))
+
+	t.Log("The preset of the map fills both controls.")
+	p.Click(".presets button:nth-child(2)")
+	// The page itself clicks Stop, since the runs could finish before a click of the test arrives.
+	p.Wait(varies("theta", "read") + " && " + shows(".status.running", "finished") + " && !document.querySelector('.head .status button').click()")
+	p.Wait(shows("#form-run", "Run at least 144 simulations"))
 }

@@ -1,4 +1,4 @@
-//go:build (slow || long) && unix
+//go:build long && unix
 
 package site
 
@@ -37,13 +37,6 @@ func openWithScript(t *testing.T, link, script string) (*browser.Page, *atomic.P
 	p := browser.Start(t, browser.Chromium, browser.Look{Width: 1280, Height: 800, Still: true})
 	p.Open(address + "#" + link)
 	return p, &current
-}
-
-// followToPage opens the target of an anchor. Unlike Click, it waits for the new page.
-func followToPage(p *browser.Page, selector string) {
-	var address string
-	p.Eval("document.querySelector("+quote(selector)+").href", &address)
-	p.Open(address)
 }
 
 func reload(p *browser.Page) {
