@@ -103,6 +103,7 @@ user_pref("datareporting.policy.dataSubmissionEnabled", false);
 user_pref("app.update.enabled", false);
 user_pref("network.dns.disabled", true);
 user_pref("dom.ipc.processPrelaunch.enabled", false);
+user_pref("dom.ipc.processPriorityManager.enabled", false);
 user_pref("browser.shell.checkDefaultBrowser", false);
 user_pref("browser.download.folderList", 2);
 user_pref("browser.download.dir", %q);
