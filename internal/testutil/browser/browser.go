@@ -4,11 +4,10 @@
 // window. Both speak WebDriver BiDi, a protocol of JSON messages over a websocket,
 // which Firefox serves itself and chromedriver serves for Chromium.
 //
-//	browser.Each(t, browser.Look{Dark: true}, func(t *testing.T, p *browser.Page) {
-//		p.Open("file:///…/report.html")
-//		p.Click("#details")
-//		p.Wait("document.querySelectorAll('tr').length > 3")
-//	})
+//	p := browser.Start(t, browser.Chromium, browser.Look{Dark: true})
+//	p.Open("file:///…/report.html")
+//	p.Click("#details")
+//	p.Wait("document.querySelectorAll('tr').length > 3")
 //
 // Whatever goes wrong ends the test, and so does an exception that the page itself
 // does not catch. Only tests import this package.
@@ -35,7 +34,7 @@ type Look struct {
 // A Kind is one of the browsers.
 type Kind string
 
-// The browsers that tests are run in.
+// The browsers that tests are run in. Only long tests use Firefox.
 const (
 	Chromium Kind = "chromium"
 	Firefox  Kind = "firefox"
@@ -55,15 +54,6 @@ func program(t testing.TB, variable string, names ...string) string {
 	}
 	t.Skipf("%s is not installed: install it, or name its program in %s", names[0], variable)
 	return ""
-}
-
-// Each runs the test in every browser, as a subtest with the browser's name. Where a
-// browser is missing its subtest is skipped. It is for long tests: slow tests need only Chromium.
-func Each(t *testing.T, look Look, test func(t *testing.T, p *Page)) {
-	t.Helper()
-	for _, kind := range []Kind{Chromium, Firefox} {
-		t.Run(string(kind), func(t *testing.T) { test(t, Start(t, kind, look)) })
-	}
 }
 
 // Start starts a browser with an empty page. It ends with the test. The test is skipped
