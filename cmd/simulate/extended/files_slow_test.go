@@ -244,13 +244,6 @@ func TestOtherCommands(t *testing.T) {
 	p.wantFile("nightly/report.txt", "The file of a protocol has changed")
 }
 
-func TestMeasureFile(t *testing.T) {
-	r := withStarter(t).results("measure --protocol ./mine.py --distribution zipfian --clients 4 --duration 1s --slices 1")
-	if last := r[len(r)-1]; last.Measured == nil || last.Committed == 0 || last.ProtocolFile == nil {
-		t.Errorf("got %d commits, and the file %v", last.Committed, last.ProtocolFile)
-	}
-}
-
 // The guide's example of a failure is real, and the guide is short enough to set as an assignment.
 func TestGuide(t *testing.T) {
 	guide, err := os.ReadFile("../../../docs/guides/protocol.md")
@@ -271,11 +264,13 @@ func TestGuide(t *testing.T) {
 	}
 }
 
-func TestExamplesLoad(t *testing.T) {
-	needs(t, "python3")
-	for name := range examples {
-		program{t, t.TempDir(), ""}.run(0, words("test --only write-skew", examplePath(name)), "PASSED")
-	}
-}
-
 func TestPythonStarterPasses(t *testing.T) { testStarter(t, "a.py", "python3") }
+
+func TestExamplesPreventWriteSkew(t *testing.T) {
+	needs(t, "python3")
+	var files []string
+	for name := range examples {
+		files = append(files, examplePath(name))
+	}
+	program{t, t.TempDir(), ""}.run(0, words("schedule --protocol", strings.Join(files, ","), "r1(x) r2(y) w1(y) w2(x) c1 c2"), "adaptive", "serializable")
+}

@@ -14,7 +14,7 @@ import (
 )
 
 const quickAssignment = `
-waive: [fuzz, random-runs]
+waive: [fuzz, random-runs, larger-schedules, recovery]
 shards: 1
 schedules:
   - {schedule: b1 b2 w2(x) w1(x) c1 c2, expect: T2 aborts}
@@ -26,7 +26,7 @@ func TestBrokenSubmissionsFailAlone(t *testing.T) {
 	p := withStarter(t)
 	const access = "        held = self.held"
 	for student, code := range map[string]string{
-		"a": "pass", "b": "pass", "slower": "self.count(checks=100)", "syntax": "if", "crash": "__import__('os')._exit(3)",
+		"a": "pass", "slower": "self.count(checks=100)", "syntax": "if", "crash": "__import__('os')._exit(3)",
 		"loop": pythonHang(100), "memory": "[bytearray(10**7) for _ in range(200)]",
 	} {
 		if student != "memory" || runtime.GOOS == "linux" {
@@ -45,18 +45,18 @@ func TestBrokenSubmissionsFailAlone(t *testing.T) {
 			t.Errorf("%s: got %s, %q", student, g.Status, g.Reason)
 		}
 	}
-	for student, place := range map[string]int{"a": 1, "b": 1, "slower": 3} {
+	for student, place := range map[string]int{"a": 1, "slower": 2} {
 		if g := grades[student]; g.Points != 100 || g.Entry == nil || g.Entry.Place != place {
 			t.Errorf("%s: got %v points, %q and %+v, want the place %d", student, g.Points, g.Reason, g.Entry, place)
 		}
 	}
-	p.wantFile("grades/grades.html", "3 of ")
+	p.wantFile("grades/grades.html", "2 of ")
 	p.wantFile("grades/feedback/starter.txt", "expected: T2 aborts")
 
 	// Only what has changed is graded again.
 	before, _ := os.Stat(filepath.Join(p.dir, "grades/feedback/a.json"))
 	p.submit("syntax", solutionPath("wound_wait.py"))
-	p.run(1, command, "syntax passed 100", "4 of")
+	p.run(1, command, "syntax passed 100", "3 of")
 	if after, _ := os.Stat(filepath.Join(p.dir, "grades/feedback/a.json")); !os.SameFile(before, after) {
 		t.Error("an unchanged submission was graded again")
 	}

@@ -3,6 +3,7 @@
 package extended_test
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -48,4 +49,24 @@ func TestEditsOfWhatCppLoads(t *testing.T) {
 	if strings.Count(string(out), "error") != 3 || !strings.Contains(string(out), "param needs the bounds") {
 		t.Errorf("want an error for each parameter without bounds or choices:\n%s", out)
 	}
+}
+
+func TestJavaFiles(t *testing.T) {
+	for _, c := range [][3]string{
+		{"import", "/* Lab 2 */\npackage edu.cs;\nimport", `J.java must be in no package, like the library: remove "package edu.cs;"`},
+		{"import", "\ufeffimport", "J.java begins with a byte order mark"},
+		{"    J() {", "static class Table { static final Map<Long, Txn> owners = new HashMap<>(); }\nJ() {", "share the field owners of Table"},
+	} {
+		if all, _ := starterAt(t, "J.java", c[0], c[1]).output(2, words("list protocol J.java"), c[2]); strings.Count(all, "\n") > 3 {
+			t.Errorf("want only the cause:\n%s", all)
+		}
+	}
+	p := starterAt(t, "Übung 1/J.java", "    J() {", `static final List<Long> NONE = List.of(), EMPTY = java.util.Collections.emptyList();
+		static class Log { static boolean verbose; }
+		enum Mode { SHARED }
+		J() {`)
+	p.put("bin/java", "#!/bin/sh\necho an older JVM; exit 1")
+	t.Setenv("PATH", filepath.Join(p.dir, "bin")+":"+os.Getenv("PATH"))
+	t.Setenv("LC_ALL", "C")
+	p.run(0, words("schedule w1(x) c1 --protocol", "Übung 1/J.java"), "serializable")
 }

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/internal/testutil/webclient"
+	"interleave/reports"
 )
 
 // statusForOtherUser makes the page's request for a path in a process of another user, and returns the HTTP status.
@@ -74,7 +75,7 @@ func TestOnlyTheOwnerGetsWorkersAndSources(t *testing.T) {
 }
 
 // Any user can read the command line of a worker or a node. Their protocols print it here.
-func TestCommandLinesHaveNothingOfAFile(t *testing.T) {
+func TestWorkersAndNodesRunAFileWithoutShowingIt(t *testing.T) {
 	p := withStarter(t, "        self.queues: dict", `        import os
         print("<" + open(f"/proc/{os.getppid()}/cmdline").read().replace("\0", " ") + ">")
         self.queues: dict`)
@@ -82,8 +83,17 @@ func TestCommandLinesHaveNothingOfAFile(t *testing.T) {
 		"run --seed 1,2 --jobs 2" + brief:                                     "<simulate worker >",
 		"measure --distribution zipfian --clients 4 --duration 1s --slices 1": "<simulate join ",
 	} {
-		if all, _ := p.output(0, words(command+" --protocol ./mine.py"), want); strings.Contains(all, "per-request") {
-			t.Errorf("%s: a command line has a declaration:\n%s", command, all)
+		all, out := p.output(0, words(command+" --protocol ./mine.py --format json"), want)
+		if prints := strings.TrimPrefix(all, out); strings.Contains(prints, "per-request") {
+			t.Errorf("%s: a command line has a declaration:\n%s", command, prints)
+		}
+		results, err := reports.ReadJSON(strings.NewReader(out))
+		if err != nil {
+			t.Fatal(err)
+		}
+		last := results[len(results)-1]
+		if isMeasured := last.Measured != nil; isMeasured != strings.HasPrefix(command, "measure") || last.Committed == 0 || last.ProtocolFile == nil {
+			t.Errorf("%s: got %d commits, and the file %v", command, last.Committed, last.ProtocolFile)
 		}
 	}
 }
