@@ -51,7 +51,7 @@ func TestWrongProtocolsFail(t *testing.T) {
 
 func TestNothingIsClaimedWithoutCommits(t *testing.T) {
 	p := withStarter(t, "return GRANTED", `return abort("no-wait")`)
-	for _, got := range p.testReport(1, "mine.py --schedules 100").Properties {
+	for _, got := range p.testReport(1, "mine.py").Properties {
 		if got.Status == prototest.Passed && got.Name != "determinism" {
 			t.Errorf("%s has passed: %s", got.Name, got.Detail)
 		}
