@@ -31,8 +31,6 @@ func startChromium(t testing.TB, look Look, downloads string) *wire {
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 	// Each window would otherwise render the hidden popups of its address bar, which doubles the CPU time of a start.
 	args = append(args, "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup")
-	// A hidden frame, such as the editor's sandbox, would otherwise have a low priority, and starve on a busy machine.
-	args = append(args, "--disable-renderer-backgrounding")
 	if os.Getuid() == 0 {
 		args = append(args, "--no-sandbox") // the sandbox refuses to work for root
 	}
