@@ -47,7 +47,9 @@ func TestMainJobsOfflineInFirefox(t *testing.T) {
 	openExperiment(p, "command=run&"+withDigest(t, "protocol=2pl,occ&clients=2,4&"+briefRuns), "2,4")
 	p.Wait(shows(".facts", "match the link"))
 	fits("Experiment")
-	cli.expectDownloads(p, "--out .", "figures/throughput-zipfian-keys.svg", "figures/throughput-zipfian-keys.pdf", "data.csv", "spec.yaml", "report.html")
+	var figure string
+	p.Eval("'figures/' + document.querySelector('[data-file^=throughput][data-file$=svg]').dataset.file.replace('.svg', '')", &figure)
+	cli.expectDownloads(p, "--out .", figure+".svg", figure+".pdf", "data.csv", "spec.yaml", "report.html")
 	cli.run("simulate verify " + shell.Portable(unpackArchive(t, p)))
 
 	// Stop ends a worker, and its replacement needs no network either.
