@@ -14,7 +14,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"interleave/internal/testutil/webclient"
 )
@@ -90,6 +89,10 @@ func useLibrary(t *testing.T, dir string) {
 	run(t, dir, "go", "mod", "edit", "-require=interleave@v0.0.0", "-replace=interleave=../interleave")
 	copyFiles(t, dir, "go.sum") // spares the network
 	run(t, dir, "go", "mod", "tidy")
+	run(t, dir, "go", "list", "-deps", "-test", ".")
+	// In a workspace, the checkout has no version, so its packages are in the build cache.
+	t.Setenv("GOWORK", "")
+	run(t, dir, "go", "work", "init", ".", "../interleave")
 	expect(t, `--- PASS: Example `, run(t, dir, "go", "test", "-v", "."))
 }
 
@@ -118,7 +121,7 @@ func useCommand(t *testing.T, simulate string) string {
 }
 
 func useStaticSite(t *testing.T, url string) {
-	for deadline := time.Now().Add(time.Minute); bytes.Contains(get(t, url+"?static"), []byte("<h1>Building")) && time.Now().Before(deadline); {
+	for bytes.Contains(get(t, url+"?static"), []byte("<h1>Building")) { // The server delays each such answer.
 		t.Log("the server is still reading the embedded site")
 	}
 	expect(t, `"nativeHost":""`, string(get(t, url+"?static")))
