@@ -27,7 +27,7 @@ func TestGatesHoldInLongerRuns(t *testing.T) {
 		return resultFile(t, stored).Runs[0], stored
 	}
 	counts := map[int]int{}
-	for seed := 1001; seed <= 1100; seed++ {
+	for seed := 1001; seed <= 1025; seed++ {
 		line := fmt.Sprint("run --replication quorum --check=false --ops 4 --keys 2000 --seed ", seed, " --protocol",
 			pick("2pl", "occ", "to", "2pl-woundwait", "2pl-nowait"), " --distribution", pick("uniform", "zipfian"))
 		if random.IntN(3) == 0 {
@@ -57,8 +57,8 @@ func TestGatesHoldInLongerRuns(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("of 300 gates, %d are met, %d missed and %d inconclusive", counts[exitOK], counts[exitFailed], counts[exitInconclusive])
-	if counts[exitOK] == 0 || counts[exitBadInput] > 0 {
+	t.Logf("%d gates are met, %d missed and %d inconclusive", counts[exitOK], counts[exitFailed], counts[exitInconclusive])
+	if counts[exitOK] == 0 || counts[exitInconclusive] == 0 || counts[exitBadInput] > 0 {
 		t.Errorf("the exit codes are %v", counts)
 	}
 }

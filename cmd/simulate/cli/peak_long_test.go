@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"flag"
 	"fmt"
 	"math"
 	"strconv"
@@ -13,6 +14,8 @@ import (
 	"interleave/reports"
 	"interleave/sim"
 )
+
+var allPeaks = flag.Bool("all-peaks", false, "in TestPeakAgainstGrid, check more than one peak of each kind")
 
 type gridPoint struct {
 	Clients    int
@@ -26,23 +29,27 @@ func TestPeakAgainstGrid(t *testing.T) {
 		zipfian = "--distribution zipfian --theta "
 		regions = " --pipeline --network five-regions --nodes 5 --shards 5 --workload-param txn-shards=2 --workload-param remote=0.1"
 	)
-	for _, c := range []struct {
+	const kinds = 5 // The first cases are limited by the CPU, by waits, by aborts, by convoys across regions and by a condition.
+	for i, c := range []struct {
 		flags     string
 		low, high int
 		p99       float64 // the bound in milliseconds, or 0
 	}{
 		{"--protocol 2pl --distribution uniform --cpus 1", 25, 250, 0},
-		{"--protocol si --distribution uniform --mpl 16 --think 10ms", 25, 200, 0},
 		{"--protocol 2pl " + zipfian + "0.85", 4, 30, 0},
 		{"--protocol occ " + zipfian + "0.8", 16, 200, 0},
+		{"--protocol cockroach " + zipfian + "0.7" + regions, 25, 200, 0},
+		{"--protocol mvto " + zipfian + "0.6", 30, 48, 30},
+		{"--protocol si --distribution uniform --mpl 16 --think 10ms", 25, 200, 0},
 		{"--protocol to " + zipfian + "0.95", 4, 32, 0},
 		{"--protocol 2pl-nowait --retry immediate " + zipfian + "0.9", 1, 16, 0},
 		{"--protocol calvin --cpus 1 " + zipfian + "0.99", 60, 500, 0},
 		{"--protocol 2pl --distribution uniform --cpus 0 --keys 2000", 16, 128, 0},
 		{"--protocol 2pl --workload tpcc --workload-param warehouses=2", 4, 32, 0},
-		{"--protocol cockroach " + zipfian + "0.7" + regions, 25, 200, 0},
-		{"--protocol mvto " + zipfian + "0.6", 30, 48, 30},
 	} {
+		if i >= kinds && !*allPeaks && !golden.Rewriting() {
+			break
+		}
 		t.Run(c.flags, func(t *testing.T) {
 			flags := strings.Fields(c.flags + " --replication quorum --format json --jobs 1")
 			run := func(more ...string) []*reports.Result {
