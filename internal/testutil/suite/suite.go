@@ -17,17 +17,6 @@ func Choose[T any](t testing.TB, quick, full T) T {
 	return quick
 }
 
-// ChooseReleases is Choose for the files of earlier releases.
-func ChooseReleases[T any](t testing.TB, quick, full T) T { return Choose(t, quick, full) }
-
-// SkipInSample skips a slow test that is too long for .ci/run and has no sample.
-func SkipInSample(t testing.TB) {
-	t.Helper()
-	if !isFull {
-		t.Skip("too long for .ci/run: scripts/check-all runs it")
-	}
-}
-
 // Samples reports whether the test runs the case with the given index in each of its dimensions. A sample has
 // one case in n, along diagonals. Every value of every dimension then occurs if two dimensions have at least n values.
 func Samples(t testing.TB, n int, indexes ...int) bool {
