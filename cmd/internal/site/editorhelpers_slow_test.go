@@ -105,6 +105,14 @@ func checkDrafts(t *testing.T, kind browser.Kind) {
 		reaches(t, other, code)
 	}
 
+	// What release 0.12.0 has stored.
+	address = listen(t, Handler(files))
+	p.Open(address + "#view=none")
+	p.Eval(`void (sessionStorage['interleave / draft of deadlocks'] = '"typed"',
+		localStorage['interleave / version 1-2'] = '{"name": "version 1-2", "assignment": "deadlocks", "time": 1, "text": "saved"}')`, nil)
+	open(other, address+"#view=protocol&assignment=deadlocks", "saved")
+	open(p, address+"#view=protocol&assignment=deadlocks", "typed")
+
 	for name, prepare := range map[string]string{
 		"full":      "(() => { for (let n = 2 ** 22; n >= 1; n /= 2) try { for (;;) localStorage.setItem(localStorage.length, 'x'.repeat(n)) } catch {} })()",
 		"forbidden": "['localStorage', 'sessionStorage'].forEach(name => Object.defineProperty(window, name, {get() { throw new DOMException('', 'SecurityError') }}))",
