@@ -4,19 +4,17 @@ package cli
 
 import (
 	"fmt"
-	"maps"
 	"math"
+	"os"
 	"runtime"
 	"slices"
 	"strings"
 	"testing"
 
-	"interleave/internal/testutil/golden"
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/render/overview"
 	"interleave/reports/result"
-	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
 
@@ -445,71 +443,62 @@ func (o outcome) timeoutError(timeout string) float64 {
 	return o.timeoutRate(timeout)/1000/yuByTimeout[timeout] - 1
 }
 
-// yuRows returns the study's rows in the documented comparison with Yu et al.
-func (o outcome) yuRows(study string) (rows []string) {
-	add := func(paper, rate float64) {
+// checkYuTable checks the study's rows in the documented comparison with Yu et al.
+func (o outcome) checkYuTable(study string) {
+	check := func(paper, rate float64) {
 		ours := math.Round(rate / 1000)
-		rows = append(rows, fmt.Sprintf("| %.0f | %.0f | %+.0f%% |", paper, ours, 100*(ours/paper-1)))
+		o.mustBeDocumented(fmt.Sprintf("| %.0f | %.0f | %+.0f%% |", paper, ours, 100*(ours/paper-1)))
 	}
 	switch study {
 	case "skew":
-		add(yuWithoutSkew, o.rate("2pl", "zipfian 0"))
+		check(yuWithoutSkew, o.rate("2pl", "zipfian 0"))
 	case "timeouts":
-		for _, timeout := range slices.Sorted(maps.Keys(yuByTimeout)) {
-			add(yuByTimeout[timeout], o.timeoutRate(timeout))
+		for timeout, paper := range yuByTimeout { // order: each is checked alone
+			check(paper, o.timeoutRate(timeout))
 		}
 	}
-	return rows
 }
 
-// studyValues returns the values that derive takes from the runs of a command. They are stored, and the runs are repeated
-// only if a shortened version of one has changed, or if question has.
-func studyValues[T any](t *testing.T, flags, question string, derive func(outcome) T) T {
+func (o outcome) mustBeDocumented(text string) {
+	o.t.Helper()
+	doc, err := os.ReadFile("../../../docs/evidence/validation.md")
+	if err != nil {
+		o.t.Fatal(err)
+	}
+	if !strings.Contains(string(doc), text) {
+		o.t.Errorf("docs/evidence/validation.md lacks %q", text)
+	}
+}
+
+func runStudy(t *testing.T, flags string) outcome {
 	t.Helper()
-	run := func(engine pool.Engine, jobs int) ([]*reports.Result, int) {
-		out, errs, code := command(engine, "", strings.Fields(fmt.Sprintf("run --format json --jobs %d %s", jobs, flags))...)
-		results, err := reports.ReadJSON(strings.NewReader(out))
-		if err != nil {
-			t.Fatalf("exit %d, %v: %s", code, err, errs)
-		}
-		return results, code
+	t.Setenv(engineVariable, "shared") // for the workers
+	out, errs, code := command(shared, "", strings.Fields(fmt.Sprintf("run --format json --jobs %d %s", runtime.NumCPU(), flags))...)
+	if code != exitOK {
+		t.Fatalf("exit %d: %s", code, errs)
 	}
-	shortened, _ := run(brief, 1)
-	probe := []byte(question)
-	for _, r := range shortened {
-		probe = fmt.Appendln(probe, r.Command, r.Digest, r.Verdict, r.Throughput, r.Latency.P99NS)
+	results, err := reports.ReadJSON(strings.NewReader(out))
+	if err != nil {
+		t.Fatal(err)
 	}
-	return golden.LongRuns(t, "testdata/study-values.json", strings.TrimSpace(flags), string(probe), func() T {
-		t.Setenv(engineVariable, "shared") // for the workers
-		results, code := run(shared, runtime.NumCPU())
-		values := derive(outcome{t, overview.New(results)})
-		if code != exitOK || t.Failed() {
-			t.Fatalf("exit %d: the runs support no claim", code)
-		}
-		return values
-	})
+	return outcome{t, overview.New(results)}
 }
 
 // TestDistanceAtPublishedLoad checks that a 10 ms delay, which costs 90% of the throughput at
 // the reduced scale, costs under 10% at the authors' load, through aborts. It uses a shortened run.
 func TestDistanceAtPublishedLoad(t *testing.T) {
-	const (
-		flags     = "--spec ../../../sim/spec/experiments/published/distributed-distance.yaml --protocol 2pl-nowait --network 0s,10ms --warmup 3s --duration 6s"
-		near, far = "network 0s", "network 10ms"
-	)
-	type values struct{ Change, NearAborts, FarAborts float64 }
-	got := studyValues(t, flags, "", func(o outcome) values {
-		return values{o.change("2pl-nowait", near, far), o.entry("2pl-nowait", near).AbortRatio.Mean, o.entry("2pl-nowait", far).AbortRatio.Mean}
-	})
-	if got.Change < 0.9 || got.Change > 0.96 {
-		t.Errorf("throughput at 10 ms is %.3f of that without delay, want 0.9 to 0.96", got.Change)
+	o := runStudy(t, "--spec ../../../sim/spec/experiments/published/distributed-distance.yaml "+
+		"--protocol 2pl-nowait --network 0s,10ms --warmup 3s --duration 6s")
+	if got := o.change("2pl-nowait", "network 0s", "network 10ms"); got < 0.9 || got > 0.96 {
+		t.Errorf("throughput at 10 ms is %.3f of that without delay, want 0.9 to 0.96", got)
 	}
-	if got.NearAborts > 0.005 || got.FarAborts < 0.1 {
-		t.Errorf("abort rates are %.3f without delay and %.3f at 10 ms, want at most 0.005 and at least 0.1", got.NearAborts, got.FarAborts)
+	near, far := o.entry("2pl-nowait", "network 0s").AbortRatio.Mean, o.entry("2pl-nowait", "network 10ms").AbortRatio.Mean
+	if near > 0.005 || far < 0.1 {
+		t.Errorf("abort rates are %.3f without delay and %.3f at 10 ms, want at most 0.005 and at least 0.1", near, far)
 	}
 }
 
-// TestAnswersOfStudies checks the claims in the answer of each built-in study. Give -rewrite after editing the figure of a claim.
+// TestAnswersOfStudies: what the program says came out of a study is what comes out of it now.
 func TestAnswersOfStudies(t *testing.T) {
 	for _, name := range spec.Experiments() {
 		if !slices.ContainsFunc(studies, func(c checked) bool { return c.study == name }) {
@@ -529,33 +518,15 @@ func TestAnswersOfStudies(t *testing.T) {
 			if !strings.HasPrefix(flags, "--spec ") {
 				flags = "--spec " + c.study + " " + flags
 			}
-			question := ""
+			o := runStudy(t, flags)
+			if c.variant == "" {
+				o.checkYuTable(c.study)
+			}
 			for _, claim := range c.claims {
-				question += claim.says + "\n"
-			}
-			type values struct {
-				Figures []float64
-				YuRows  []string `json:",omitempty"`
-			}
-			measured := studyValues(t, flags, question, func(o outcome) (v values) {
-				for _, claim := range c.claims {
-					v.Figures = append(v.Figures, claim.figure(o))
-				}
-				if c.variant == "" {
-					v.YuRows = o.yuRows(c.study)
-				}
-				return v
-			})
-			for _, row := range measured.YuRows {
-				if page := "docs/evidence/validation.md"; !strings.Contains(readPage(t, page), row) {
-					t.Errorf("%s lacks %q", page, row)
-				}
-			}
-			for i, claim := range c.claims {
 				if !strings.Contains(s.Get("answer"), claim.says) {
 					t.Errorf("the answer does not say %q any more", claim.says)
 				}
-				if got := measured.Figures[i]; got < claim.from || got > claim.to {
+				if got := claim.figure(o); got < claim.from || got > claim.to {
 					t.Errorf("%q: the figure is %.4g, which is not between %v and %v", claim.says, got, claim.from, claim.to)
 				}
 			}
