@@ -126,18 +126,19 @@ test_packages() { echo "$* $(xargs)"; }
 	} { // order: each is a file of its own
 		tree.write(name, text+"\n")
 	}
+	const ownParts = "^TestDocumentedExperiments$|^TestAnswersOfStudies$|^TestDistanceAtPublishedLoad$"
 	tree.want("rm .git/info/exclude; bash .ci/run slow race long-{commands,web,protocols,model}", 0, regexp.QuoteMeta(`== slow
 -tags slow -run ^(FuzzSpec|TestView)$ m/cmd/site m/sim/spec
 == race
 -race m/sim/pool
 -race -run ^(TestJobs|TestTwo)$ m/cmd/simulate/cli m/sim
 == long-commands
--tags long m/cmd/simulate/cli
+-tags long -skip `+ownParts+` m/cmd/simulate/cli
 == long-web
--tags long m/cmd/site
+-tags long -skip `+ownParts+` m/cmd/site
 == long-protocols
--tags long m/txnproto
+-tags long -skip `+ownParts+` m/txnproto
 == long-model
--tags long m/nodes
+-tags long -skip `+ownParts+` m/nodes
 `))
 }

@@ -4,7 +4,7 @@
 
 lint_steps='format vet staticcheck lint tidy generated'
 ci_steps="$lint_steps shellcheck javascript libraries tests slow race readme"
-all_steps="$ci_steps servers databases wine cross-arch long-commands long-web long-protocols long-model"
+all_steps="$ci_steps servers databases wine cross-arch manual studies long-commands long-web long-protocols long-model"
 
 # Less garbage collection makes the compiler, the linters and most simulations faster.
 export GOGC=400
@@ -121,14 +121,20 @@ step_slow() {
 	packages_of slow <<<"$files" | test_packages -tags slow -run "$(tests_with '^func ' $files)"
 }
 
+# The longest tests of the command are parts of their own.
+readonly manual='^TestDocumentedExperiments$' studies='^TestAnswersOfStudies$|^TestDistanceAtPublishedLoad$'
+step_manual() { need_interpreters; test_packages -tags long -run "$manual" <<<./cmd/simulate/cli; }
+step_studies() { test_packages -tags long -run "$studies" <<<./cmd/simulate/cli; }
+
 # long PATHSPEC... tests the packages that have long tests, or default tests of which package suite takes a sample.
 long() {
 	need_interpreters
-	files_with '^//go:build .*long|"interleave/internal/testutil/suite"' "$@" | packages_of long | test_packages -tags long
+	files_with '^//go:build .*long|"interleave/internal/testutil/suite"' "$@" | packages_of long |
+		test_packages -tags long -skip "$manual|$studies"
 }
 
 step_long-commands() { long cmd/simulate; }
-step_long-web() { tests_need firefox-esr && long cmd ':!cmd/simulate'; }
+step_long-web() { tests_need firefox-esr; long cmd ':!cmd/simulate'; }
 step_long-protocols() { long txnproto experiments/prototest; }
 step_long-model() { long '*.go' ':!cmd' ':!txnproto' ':!experiments/prototest'; }
 

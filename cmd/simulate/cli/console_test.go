@@ -14,19 +14,15 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"interleave/internal/testutil/golden"
 )
 
 // longGuides show the results of simulations that take a minute or two in all.
 var longGuides = []string{"docs/guides/course.md", "docs/guides/overload.md", "docs/guides/starvation.md"}
 
-// isMarkedSlow reports whether a page marks one of its commands as slow.
-func isMarkedSlow(text string) bool { return strings.Contains(text, "  # slow\n") }
-
 // hasExperiments reports whether a page derives published figures, or needs long simulations.
 func hasExperiments(page, text string) bool {
-	return slices.Contains(galleryPages, page) || slices.Contains(longGuides, page) || strings.HasPrefix(page, "docs/evidence/") || isMarkedSlow(text)
+	return slices.Contains(galleryPages, page) || slices.Contains(longGuides, page) ||
+		strings.HasPrefix(page, "docs/evidence/") || strings.Contains(text, "  # slow\n")
 }
 
 // runPages runs either the pages with experiments or the others.
@@ -48,13 +44,8 @@ func runPages(t *testing.T, experiments bool) {
 			examples = append(examples, copies)
 		}
 		t.Run(strings.TrimPrefix(page, "docs/"), func(t *testing.T) {
-			if !isMarkedSlow(text) || golden.Rewriting() {
-				runPage(t, page, text, examples)
-				return
-			}
-			for _, err := range runShortened(t, newWorkspace(t, os.DirFS(checkout)), examples) {
-				t.Error(err)
-			}
+			t.Parallel()
+			runPage(t, page, text, examples)
 		})
 	}
 	if total < 30 {
@@ -121,24 +112,6 @@ func newWorkspace(t *testing.T, tree fs.FS) string {
 		t.Fatal(err)
 	}
 	return dir
-}
-
-// runShortened checks only the exit codes of a page's commands, with shortened runs where possible. It returns the
-// error of each command line that fails.
-func runShortened(t *testing.T, dir string, examples []consoleExample) map[string]error {
-	failed := map[string]error{}
-	for _, e := range examples {
-		for _, line := range e.lines(t) {
-			if _, err := runLine(t, dir, "brief", line); err == nil {
-				continue
-			}
-			// A search may find no answer in shortened runs.
-			if _, err := runLine(t, dir, "shared", line); err != nil {
-				failed[line] = err
-			}
-		}
-	}
-	return failed
 }
 
 // runPage checks the exit codes of a page's commands, the output that it shows, and its pictures.

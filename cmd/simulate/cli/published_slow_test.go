@@ -87,6 +87,24 @@ func runPublishedPage(t *testing.T, dir string, examples []consoleExample, break
 	}
 }
 
+// runShortened checks only the exit codes of a page's commands, with shortened runs where possible. It returns the
+// error of each command line that fails.
+func runShortened(t *testing.T, dir string, examples []consoleExample) map[string]error {
+	failed := map[string]error{}
+	for _, e := range examples {
+		for _, line := range e.lines(t) {
+			if _, err := runLine(t, dir, "brief", line); err == nil {
+				continue
+			}
+			// A search may find no answer in shortened runs.
+			if _, err := runLine(t, dir, "shared", line); err != nil {
+				failed[line] = err
+			}
+		}
+	}
+	return failed
+}
+
 // isCurrent reports whether the checkout's page begins with the same commands, and none of them names a changed input.
 func isCurrent(page string, examples []consoleExample, changedInputs []string) bool {
 	text, _ := os.ReadFile(filepath.Join(checkout, page)) // A page that was removed has no commands.
