@@ -9,8 +9,12 @@ import (
 
 // undeclaredTimestamps returns the timestamps that the protocol uses beyond its declaration. No library can notice that in
 // every language, so a few conflicts show it. They have a child of their own, whose prints are discarded.
+// It needs the workspace, without which a submission would not be confined.
 func (p *program) undeclaredTimestamps(protocol txnproto.Protocol) txnproto.Draws {
-	probe := &program{description: p.description, language: p.language, text: p.text, declared: p.declared, polls: p.polls}
+	probe := &program{
+		description: p.description, language: p.language, text: p.text, declared: p.declared, polls: p.polls,
+		workspace: p.workspace,
+	}
 	defer probe.stop()
 	protocol.New = probe.newController
 	return draws.Undeclared(&protocol)

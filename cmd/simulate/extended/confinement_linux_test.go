@@ -101,9 +101,15 @@ func TestPythonReachesOnlyItsOwn(t *testing.T) {
 	p, fill := withProbes(t, map[string]string{"py": "probe.py"})
 	p.put("class/importer.py", fill.Replace("import sys; sys.path.append('ROOT/class')\nfrom victim import WaitDie\nclass P(WaitDie, timestamps='per-request'): pass"),
 		"class/linker/protocol.py", "-> ../victim.py")
+	// Unlike the probe, this protocol loads, so every child that grading starts executes it.
+	p.put("class/writer.py", fill.Replace("try: open('ROOT/outside', 'w')\nexcept OSError: pass\n")+p.text("mine.py"))
+	hasWritten := func() bool { _, err := os.Stat(filepath.Join(p.dir, "outside")); return err == nil }
 	grades := p.grades(2, words("test class"+quickly)) // The importer lacks a module.
+	if hasWritten() {
+		t.Error("a submission has written outside its directory")
+	}
 	wantReasons(t, grades, map[string]string{"py": reachedConfined})
-	for student, points := range map[string]float64{"victim": 100, "importer": 0, "linker": 0} {
+	for student, points := range map[string]float64{"victim": 100, "writer": 100, "importer": 0, "linker": 0} {
 		if g := grades[student]; g.Points != points {
 			t.Errorf("%s: got %v points (%s)", student, g.Points, g.Reason)
 		}
@@ -116,8 +122,8 @@ func TestPythonReachesOnlyItsOwn(t *testing.T) {
 
 	grades = p.grades(2, words("test class --unconfined"+quickly))
 	wantReasons(t, grades, map[string]string{"py": reachedUnconfined})
-	if grades["importer"].Points != 100 {
-		t.Errorf("importer: %s", grades["importer"].Reason)
+	if grades["importer"].Points != 100 || !hasWritten() {
+		t.Errorf("importer: %s; the writer has written: %v", grades["importer"].Reason, hasWritten())
 	}
 	p.run(1, words("test class/py/probe.py --format csv"+quickly), "reached [read, list, variable, write, connect, signal, inspect, data, scratch]")
 }
