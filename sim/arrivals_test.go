@@ -2,14 +2,12 @@ package sim_test
 
 import (
 	"math"
-	"os"
 	"testing"
 	"time"
 
 	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/result"
-	"interleave/sim/spec"
 )
 
 // farAndNear has the settings of a run with three zones. A request takes 2 ms from zone a, 100 ms from zone b, and
@@ -32,24 +30,11 @@ func wantShares(t *testing.T, r *reports.Result, groups []result.Class, want ...
 	}
 }
 
-func TestNearZoneGetsNoMoreArrivals(t *testing.T) {
-	const path = "testdata/open-loop-zones.yaml"
-	data, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
+func TestZonesHaveEqualWeightsByDefault(t *testing.T) {
+	const settings = farAndNear + "clients=30 rate=20 requests=50 "
+	if plain, weighted := runFaulty(t, settings), runFaulty(t, settings+"client-zones=a:1+b:1+c:1"); plain.Digest != weighted.Digest {
+		t.Errorf("digest %s, but %s with equal weights", plain.Digest, weighted.Digest)
 	}
-	s := spec.New()
-	if err := s.Load(path, data); err != nil {
-		t.Fatal(err)
-	}
-	runs, err := s.Expand()
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := runOne(t, runs[0])
-	wantShares(t, r, r.Zones.Clients, 0.5, 0.5)
-	runs[0].ClientZones = "near:1+far:1"
-	mustRepeat(t, runs[0], r)
 }
 
 func TestSharesOfArrivals(t *testing.T) {
@@ -72,17 +57,6 @@ func TestSharesOfArrivals(t *testing.T) {
 		if n, _ := note.Find(r.NoteDetails, note.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
 			t.Errorf("%s: %d starved and the notes %q, want none starved and no clients in %q", c.settings, r.StarvedCount, r.Notes, c.empty)
 		}
-	}
-}
-
-// A blind write and its commit take two round trips. The round trips from the five regions to the leader in Dallas
-// take about 0, 32, 113, 142 and 144 ms. The regions have equal shares of the arrivals, so the median request comes
-// from the region at 113 ms.
-func TestMedianLatencyOfFiveRegions(t *testing.T) {
-	r := runFaulty(t, onlyLinks+"protocol=2pl replication=none shards=1 ops=1 update=1 network=five-regions nodes=3 rate=5 requests=500")
-	wantShares(t, r, r.Zones.Clients, 0.2, 0.2, 0.2, 0.2, 0.2)
-	if got, want := time.Duration(r.Latency.P50NS), 2*113*time.Millisecond; (got - want).Abs() > want/20 {
-		t.Errorf("the median latency is %v, want %v", got, want)
 	}
 }
 

@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -137,13 +136,6 @@ func TestBugsAfterFailover(t *testing.T) {
 	}
 }
 
-func TestProgressIsNotCheckedWithoutQuorum(t *testing.T) {
-	r := runFaulty(t, "protocol=2pl clients=2 warmup=0s duration=300ms fault=crash:n1+n2@100ms")
-	if r.Verdict != reports.VerdictStalled || !strings.Contains(statuses(r), "progress skipped") {
-		t.Errorf("%s (%s): %s", r.Verdict, statuses(r), r.Why)
-	}
-}
-
 // The reported failover, outage and recovery times must agree with the election timeout. A follower starts an election
 // 1 to 2 election timeouts after the last heartbeat. That heartbeat precedes the crash by at most a tenth of an
 // election timeout.
@@ -166,22 +158,6 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	if r.Confidence.Throughput.Known() || r.Unsteady() != "" {
 		t.Errorf("confidence interval %+v, unsteady %q", r.Confidence.Throughput, r.Unsteady())
 	}
-}
-
-// The isolation check must detect a stale read at a deposed leader. The old leader's clock jumps back, so its lease
-// lasts too long, and the old and the new leader both serve reads. A brief partition between the clients and the old
-// leader sends some clients to the new leader, while other clients keep reading at the old leader.
-func TestStaleReadAtDeposedLeader(t *testing.T) {
-	const settings = "protocol=2pl shards=1 clients=48 think=60ms distribution=uniform keys=20 ops=1 update=0.03 warmup=0s duration=1s " +
-		"election-timeout=100ms rpc-timeout=20ms fault=partition:leader0/nodes@200ms+700ms,partition:n1/clients@380ms+25ms"
-	for seed := 1; seed <= 40; seed++ {
-		r := runFaulty(t, fmt.Sprint(settings, ",clock-jump=-1s:leader0@210ms seed=", seed))
-		if r.Verdict == reports.VerdictIsolation && strings.Contains(r.Why, "G-realtime") {
-			mustBeOK(t, runFaulty(t, fmt.Sprint(settings, " seed=", seed)))
-			return
-		}
-	}
-	t.Error("no stale read was detected")
 }
 
 func TestOutageIsNoLivelock(t *testing.T) {

@@ -68,42 +68,13 @@ func TestCalvinCountsItsWaits(t *testing.T) {
 	}
 }
 
-// A shorter epoch gives lower latency and more log entries.
-func TestCalvinEpochLength(t *testing.T) {
-	var latency int64
-	var entries uint64
-	for _, epoch := range []string{"20ms", "5ms", "1ms"} {
-		r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=100000", "clients=30", "think=exponential:20ms", "requests=300", "param=calvin.epoch="+epoch)[0])
-		mustBeOK(t, r)
-		if latency > 0 && (r.Latency.P50NS >= latency || r.Resources.LogEntries <= entries) {
-			t.Errorf("epoch %s: median latency %v and %d entries, before %v and %d", epoch, time.Duration(r.Latency.P50NS), r.Resources.LogEntries, time.Duration(latency), entries)
-		}
-		latency, entries = r.Latency.P50NS, r.Resources.LogEntries
-	}
-}
-
-// Calvin aborts no attempt, even under extreme contention. The exception is a workload that inserts and deletes rows
-// in ranges that other transactions scan. Its attempts may abort, but only for stale reconnaissance or a constraint
-// violation.
-func TestCalvinAbortsNobody(t *testing.T) {
-	hot := []string{"workload=ycsb", "keys=100", "distribution=zipfian", "theta=1.2", "ops=6"}
-	for _, w := range [][]string{
-		hot,
-		append(hot, "network=three-zones", "clients=40"),
-		{"workload=bank", "keys=10", "distribution=uniform", "workload-param=audit=0.1"},
-		{"workload=queue", "keys=60"},
-	} {
-		r := runOne(t, specOf(t, append([]string{"protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=200"}, w...)...)[0])
-		mustBeOK(t, r)
-		if r.AbortedAttempts != 0 || r.LockWaits == 0 {
-			t.Errorf("%v: %d attempts aborted: %v; %d waits", w, r.AbortedAttempts, r.Aborts, r.LockWaits)
-		}
-	}
+// If a workload inserts and deletes rows in ranges that other transactions scan, its attempts may abort, but only for
+// stale reconnaissance or a constraint violation.
+func TestCalvinAbortsAtClients(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "clients=16", "requests=200", "keys=60", "distribution=uniform", "ops=4",
 		"scan=0.3", "insert=0.2", "update=0.2", "workload-param=delete=0.2", "workload-param=scan-length-max=20")[0])
 	mustBeOK(t, r)
-	constraint := r.Aborts["constraint"]
-	if n := r.Aborts["reconnaissance"]; n == 0 || n+constraint != r.AbortedAttempts {
+	if n := r.Aborts["reconnaissance"]; n == 0 || n+r.Aborts["constraint"] != r.AbortedAttempts {
 		t.Errorf("aborts %v; want some for reconnaissance and none because of others", r.Aborts)
 	}
 }

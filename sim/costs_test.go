@@ -85,9 +85,7 @@ func (freeLocks) Finish(*txnproto.Txn, txnproto.Outcome)             {}
 
 // replaceController replaces the controller of a registered protocol with freeLocks until the test ends.
 func replaceController(t *testing.T, name string) *txnproto.Protocol {
-	p := txnproto.MustProtocol(name)
-	original := *p
-	t.Cleanup(func() { *p = original })
+	p := redefine(t, name)
 	p.New = func(txnproto.Host, txnproto.Params) txnproto.Controller { return freeLocks{} }
 	return p
 }

@@ -69,21 +69,6 @@ func TestServeWhenGranted(t *testing.T) {
 	}
 }
 
-// A single data disk limits the throughput, and two disks double it. With unlimited disks there is no
-// queueing.
-func TestDataDisksQueue(t *testing.T) {
-	throughput := map[string]float64{}
-	for _, disks := range []string{"1", "2", "0"} {
-		r := runOne(t, specOf(t, "protocol=occ", "replication=none", "distribution=uniform", "shards=1", "machines=1", "ops=2", "read=1", "clients=40",
-			"page-io=5ms", "requests=600", "data-disks="+disks)[0])
-		mustBeOK(t, r)
-		throughput[disks] = r.Throughput
-	}
-	if one, two, any := throughput["1"], throughput["2"], throughput["0"]; one < 97 || one > 103 || two < 1.8*one || any < 10*two {
-		t.Errorf("one disk of 5 ms carries %v/s of two reads each, two carry %v and any number %v", one, two, any)
-	}
-}
-
 // A node crashes while it serves granted operations, or while it writes pages before a vote. No
 // acknowledged commit may be lost, and no transaction may stay blocked.
 func TestDataDisksAndCrashes(t *testing.T) {

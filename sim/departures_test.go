@@ -8,12 +8,18 @@ import (
 )
 
 func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {
-	const contended = " keys=20 ops=4"
+	const contended, hotRows = " keys=20 ops=4", " keys=8 ops=4 requests=200"
 	for _, c := range []struct {
 		settings string
 		want     []string // a substring of each expected note
 	}{
 		{"protocol=2pl" + contended, nil},
+		{"protocol=2pl-woundwait" + hotRows, nil},
+		{"protocol=2pl-waitdie" + hotRows, []string{"older transaction waits"}},
+		{"protocol=2pl-waitdie " + oneHotRow + "clients=2", nil},
+		{"protocol=bamboo" + hotRows, []string{"first conflict", "retires every write"}},
+		{"protocol=bamboo param=retire-ops=1" + hotRows, []string{"first conflict"}},
+		{"protocol=bamboo clients=1" + hotRows, nil},
 		{"protocol=occ" + contended, []string{"occ protects the rows that a transaction has read"}},
 		{"protocol=occ shards=1" + contended, nil},
 		{"protocol=occ clients=1", nil},

@@ -15,14 +15,7 @@ import (
 // the invariants of every chart.
 func explain(t *testing.T, settings string) ([]spec.Run, []*sequence.Chart) {
 	t.Helper()
-	s := spec.New()
-	for _, setting := range strings.Fields(settings) {
-		name, value, _ := strings.Cut(setting, "=")
-		if err := s.Add(name, value); err != nil {
-			t.Fatal(err)
-		}
-	}
-	runs, err := s.ExpandUncontended()
+	runs, err := sweepOf(t, settings).ExpandUncontended()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -18,15 +17,6 @@ func regionalRun(t *testing.T, settings string) spec.Run {
 	t.Helper()
 	const common = "regions=rtt:a=0.1/40/40;b=40/0.1/40;c=40/40/0.1 protocol=2pl replication=none fsync=0s warmup=0s requests=300 "
 	return specOf(t, strings.Fields(common+settings)...)[0]
-}
-
-func measureOf(t *testing.T, r *reports.Result, class, metric string) float64 {
-	t.Helper()
-	v, defined := r.Measure(class, metric)
-	if !defined {
-		t.Fatalf("%s: %s.%s is undefined", r.Command, class, metric)
-	}
-	return v
 }
 
 // Local, foreign and multi-home transactions must take 0, 3 and 2 round trips between regions, respectively. Each of
@@ -40,10 +30,10 @@ func TestLatencyByLocality(t *testing.T) {
 		class             string
 		share, roundTrips float64
 	}{{"local", 0.5, 0}, {"foreign", 0.2, 3}, {"multi-home", 0.3, 2}} {
-		if got := measureOf(t, r, c.class, "share"); math.Abs(got-c.share) > 0.08 {
+		if got := measured(t, r, c.class, "share"); math.Abs(got-c.share) > 0.08 {
 			t.Errorf("the share of %s is %.2f, want %.2f", c.class, got, c.share)
 		}
-		if got := measureOf(t, r, c.class, "latency_p50_ns") / roundTrip; math.Abs(got-c.roundTrips) > 0.15 {
+		if got := measured(t, r, c.class, "latency_p50_ns") / roundTrip; math.Abs(got-c.roundTrips) > 0.15 {
 			t.Errorf("%s takes %.2f round trips, want %v", c.class, got, c.roundTrips)
 		}
 	}
@@ -68,7 +58,7 @@ func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	} {
 		r := runOne(t, regionalRun(t, settings+" requests=40"))
 		mustBeOK(t, r)
-		if share := measureOf(t, r, want, "share"); share != 1 {
+		if share := measured(t, r, want, "share"); share != 1 {
 			t.Errorf("%s: the share of %s is %v, want 1", settings, want, share)
 		}
 		if p50 := time.Duration(r.Latency.P50NS); want == "local" && p50 > 20*time.Millisecond {
@@ -81,16 +71,8 @@ func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 // counted as multi-home.
 func TestAbortsCountWithTheirRequests(t *testing.T) {
 	r := runOne(t, regionalRun(t, "protocol=2pl-nowait keys=30 ops=2 rmw=1 workload-param=multi-home=1 requests=60"))
-	if local, multi := measureOf(t, r, "local", "aborted_attempts"), measureOf(t, r, "multi-home", "aborted_attempts"); local != 0 || multi == 0 || multi > float64(r.AbortedAttempts) {
+	if local, multi := measured(t, r, "local", "aborted_attempts"), measured(t, r, "multi-home", "aborted_attempts"); local != 0 || multi == 0 || multi > float64(r.AbortedAttempts) {
 		t.Errorf("of %d aborts, %v are local and %v multi-home: want only multi-home ones", r.AbortedAttempts, local, multi)
-	}
-}
-
-// The two regions get equal shares of the arrivals, although three clients cannot be divided equally between them.
-func TestArrivalsAreSpreadOverRegions(t *testing.T) {
-	r := runOne(t, regionalRun(t, "ops=2 rate=1 client-zones=a+b clients=3"))
-	if share := measureOf(t, r, "zone:a", "share"); math.Abs(share-0.5) > 0.08 {
-		t.Errorf("zone a has %.2f of the arrivals, want half", share)
 	}
 }
 

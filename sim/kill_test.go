@@ -21,15 +21,6 @@ func millis(ns int64) int {
 	return int(time.Duration(ns).Round(5 * time.Millisecond).Milliseconds())
 }
 
-func resets(r *reports.Result) uint64 {
-	for _, m := range r.Resources.Messages {
-		if m.Kind == "reset" {
-			return m.Count
-		}
-	}
-	return 0
-}
-
 func TestGapAfterKillCrashAndPause(t *testing.T) {
 	const (
 		search, read = 20, 20
@@ -78,7 +69,7 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		// later message to the dead process causes another reset. The client sends three such messages: the end of the
 		// fifth request, the read of the sixth request, and the abort of the sixth request. In addition, the dead
 		// process is sent each search for the leader, and the new leader's announcement.
-		if got, want := resets(r), uint64(3+3+searches+1); got != want || r.AbortedAttempts != 1 {
+		if got, want := messages(r, "reset"), uint64(3+3+searches+1); got != want || r.AbortedAttempts != 1 {
 			t.Errorf("%s: %d resets and %d aborts, want %d and 1", plan, got, r.AbortedAttempts, want)
 		}
 		if elected != afterCrash {
@@ -94,7 +85,7 @@ func TestRefusedClientDoesNotSpin(t *testing.T) {
 	// At the kill, each of three nodes resets its connections to the client and to the other two nodes. The request
 	// that is in flight causes one more reset.
 	const atKill = 3*3 + 1
-	if got := resets(r) - atKill; got != 20 {
+	if got := messages(r, "reset") - atKill; got != 20 {
 		t.Errorf("%d refusals, want 20", got)
 	}
 }

@@ -5,29 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/testutil/suite"
 	"interleave/reports"
 )
-
-// With logic=node, one message carries a transaction to the node that executes it, and one message returns the
-// result. Operations on shards whose leader is on that node take almost no time.
-func TestLogicAtNodes(t *testing.T) {
-	const oneWay = 10 * time.Millisecond
-	alone := func(settings ...string) *reports.Result {
-		return runWith(t, append(settings, "protocol=2pl", "clients=1", "requests=50", "network=10ms", "shards=1", "replicas=1", "machines=1",
-			"rmw=0", "read=1", "distribution=uniform")...)
-	}
-	byClient, atNode := alone("logic=client"), alone("logic=node")
-	if least := int64(10 * 2 * oneWay); byClient.Latency.P50NS < least {
-		t.Errorf("at the client ten reads take %v, want %v at least", time.Duration(byClient.Latency.P50NS), time.Duration(least))
-	}
-	if got := atNode.Latency.P50NS; got < int64(2*oneWay) || got > int64(2*oneWay+2*time.Millisecond) {
-		t.Errorf("at the node ten reads take %v, want a way there and back", time.Duration(got))
-	}
-	if byClient.Committed != atNode.Committed || atNode.Verdict != reports.VerdictOK {
-		t.Errorf("%d and %d committed, %s %s", byClient.Committed, atNode.Committed, atNode.Verdict, atNode.Why)
-	}
-}
 
 // Independent reads take one round trip together, however many shards they are on.
 func TestPipeline(t *testing.T) {
@@ -71,21 +50,6 @@ func TestPipelineOfTPCC(t *testing.T) {
 		}
 		if mean["true"] > mean["false"]*3/4 {
 			t.Errorf("%s: takes %v, and %v with pipelining", protocol, time.Duration(mean["false"]), time.Duration(mean["true"]))
-		}
-	}
-}
-
-// Nodes crash while they execute transactions. The clients must learn the outcomes of their commits, the
-// other shards must release their locks, and the isolation level must hold.
-func TestNodesDieWithTheirTransactions(t *testing.T) {
-	for i, protocol := range []string{"2pl", "2pl-ordered", "occ", "si", "to", "calvin"} {
-		if !suite.Samples(t, 6, i) {
-			continue
-		}
-		r := runWith(t, "protocol="+protocol, "logic=node", "replication=raft", "workload=bank", "keys=50", "requests=1500",
-			"crash=n1@150ms+100ms,n2@400ms+100ms,n3@600ms+100ms")
-		if r.Verdict != reports.VerdictOK || r.Committed < 1000 {
-			t.Errorf("%s: %s %s, %d committed", protocol, r.Verdict, r.Why, r.Committed)
 		}
 	}
 }

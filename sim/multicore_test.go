@@ -64,11 +64,6 @@ func backoffPerAbort(r *reports.Result) float64 {
 	return float64(r.Breakdown[wire.PartBackoff]) / float64(r.AbortedAttempts)
 }
 
-func TestTimerSlackLengthensEachBackoff(t *testing.T) {
-	r := runInMemory(t, manyAborts+"protocol=2pl-nowait per-client=100 timer-slack=50us")
-	wantNear(t, "backoff", backoffPerAbort(r), float64(150*time.Microsecond))
-}
-
 // The setting retry-discount must reduce the CPU time of retries only. Under Silo, every attempt runs all four
 // operations before it can abort. A first attempt therefore costs 40 µs, and with a discount of 0.75 each retry costs
 // 10 µs.

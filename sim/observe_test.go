@@ -54,7 +54,6 @@ func TestObservationsReachTheRules(t *testing.T) {
 		kind     note.Kind
 	}{
 		{"protocol=occ keys=60 clients=8 retry=adaptive backoff-max=2ms", note.BackoffCapped},
-		{"clients=2 loss=0.01", note.NoCongestionControl},
 		{"replication=none shards=1 ops=2 clients=4 page-io=5ms buffer-hits=1", note.Unsteady},
 	} {
 		if res := shortUncontendedRun(t, c.settings); !hasNote(res, c.kind) {

@@ -90,11 +90,7 @@ func TestOracleNeedsMajority(t *testing.T) {
 // three of the oracle's machines.
 func TestOracleCallersKeepTheNewLeader(t *testing.T) {
 	r := runSettings(t, withStandbys+"protocol=si update=1 warmup=400ms fault=crash:service=oracle@50ms")
-	sent := map[string]uint64{}
-	for _, m := range r.Resources.Messages {
-		sent[m.Kind] = m.Count
-	}
-	if asked, answered := sent["timestamp"], sent["timestamp-reply"]; answered < 100 || asked > answered+3 {
+	if asked, answered := messages(r, "timestamp"), messages(r, "timestamp-reply"); answered < 100 || asked > answered+3 {
 		t.Errorf("%d requests for %d timestamps", asked, answered)
 	}
 }

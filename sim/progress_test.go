@@ -62,8 +62,9 @@ func TestDeadClientKeepsItsShareOfAFiniteWorkload(t *testing.T) {
 }
 
 func TestOutageOverTheWholeWindow(t *testing.T) {
-	if r := skewed(t, "protocol=2pl replication=raft theta=0 clients=4 crash=n1@50ms,n2@50ms warmup=100ms duration=3s"); r.Verdict != reports.VerdictStalled || r.Overloaded() {
-		t.Errorf("verdict %s, overloaded %v", r.Verdict, r.Overloaded())
+	r := skewed(t, "protocol=2pl replication=raft theta=0 clients=4 crash=n1@50ms,n2@50ms warmup=100ms duration=3s")
+	if r.Verdict != reports.VerdictStalled || r.Overloaded() || !strings.Contains(statuses(r), "progress skipped") {
+		t.Errorf("verdict %s (%s), overloaded %v", r.Verdict, statuses(r), r.Overloaded())
 	}
 }
 

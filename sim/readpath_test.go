@@ -84,9 +84,10 @@ func TestConcurrentReadsShareRounds(t *testing.T) {
 func TestReadIndexSurvivesABrokenLease(t *testing.T) {
 	const plan = "shards=1 keys=20 ops=1 update=0.03 clients=48 think=60ms duration=700ms election-timeout=100ms rpc-timeout=20ms seed=4 warmup=100ms " +
 		"fault=partition:n1/nodes@200ms,clock-jump=-300ms:n1@210ms,partition:n1/clients@380ms+25ms"
-	if r := runSettings(t, plan); r.Verdict != reports.VerdictIsolation {
+	if r := runSettings(t, plan); r.Verdict != reports.VerdictIsolation || !strings.Contains(r.Why, "G-realtime") {
 		t.Errorf("with a lease the verdict is %s, want stale reads", r.Verdict)
 	}
+	mustBeOK(t, runSettings(t, strings.Replace(plan, "clock-jump=-300ms:n1@210ms,", "", 1)))
 	r := runSettings(t, plan+" read-path=read-index")
 	mustBeOK(t, r)
 	if r.Aborts["leader-change"] == 0 {

@@ -8,7 +8,6 @@ import (
 
 	"interleave/reports"
 	"interleave/reports/render/overview"
-	"interleave/sim/spec"
 )
 
 // threeRegions has the settings of a run in regions a, b and c. The round trips are 40 ms between a and b, 60 ms
@@ -114,14 +113,7 @@ func TestFullReplicationRefuses(t *testing.T) {
 		"protocol=detock regions=five-regions ordering-zone=tokyo": "has no effect with protocol detock",
 		"protocol=spanner full-replication=async":                  "want calvin, slog or detock",
 	} {
-		s := spec.New()
-		for kv := range strings.FieldsSeq("protocol=slog " + settings) {
-			name, value, _ := strings.Cut(kv, "=")
-			if err := s.Set(name, value); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if _, err := s.Expand(); err == nil || !strings.Contains(err.Error(), want) {
+		if err := specError(strings.Fields("protocol=slog " + settings)...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", settings, err, want)
 		}
 	}

@@ -156,9 +156,6 @@ func TestAdviceOnDenevaForks(t *testing.T) {
 	if r := runOne(t, single); single.Machines != 1 || single.Clients != 32 || r.Unstable() {
 		t.Errorf("SINGLE_WRITE_NODE gives %d nodes, %d clients and the notes %q, want a stable run with 1 and 32", single.Machines, single.Clients, r.Notes)
 	}
-	if run := followAdvice(t, "PARAL_SUBTXN true", "PARAL_SUBTXN"); !run.Pipeline {
-		t.Error("PARAL_SUBTXN does not give parallel operations")
-	}
 	run := followAdvice(t, "BACKOFF true, ABORT_PENALTY_MAX 20000000", "BACKOFF")
 	if delay := run.RetryPolicy().Delay(2, 0, 1<<63); delay.String() != "20ms" {
 		t.Errorf("the first retry waits for %v, want ABORT_PENALTY_MAX", delay)

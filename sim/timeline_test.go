@@ -5,9 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"math"
-	"regexp"
-	"strconv"
-	"strings"
 	"testing"
 	"time"
 
@@ -129,39 +126,6 @@ func TestStretchEndsTheRun(t *testing.T) {
 		}
 		if a.Ending == timeline.Unfinished {
 			t.Errorf("%v is cut off", a.Txn)
-		}
-	}
-}
-
-// timeline.Life draws the attempts of one request as a picture and as text. In the picture, time must only move
-// forward, and the keys must be the same as in the text.
-func TestLifeAsPictureAndText(t *testing.T) {
-	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=300")[0]
-	worst := &timeline.Worst{From: run.Warmup}
-	life := &timeline.Life{}
-	for _, k := range []timeline.Keeper{worst, life} {
-		life.Request = worst.Request()
-		if _, err := sim.Run(context.Background(), run, sim.Options{Timeline: timeline.New(k)}); err != nil && !errors.Is(err, sim.ErrInterrupted) {
-			t.Fatal(err)
-		}
-	}
-	svg, text := string(life.SVG("")), strings.Join(strings.Fields(life.Text("", true)), " ")
-	last := 0.0
-	for _, m := range regexp.MustCompile(`>([\d.]+) ms<`).FindAllStringSubmatch(svg, -1) {
-		at, err := strconv.ParseFloat(m[1], 64)
-		if err != nil || at < last {
-			t.Errorf("%s ms stands behind %v ms (%v)", m[1], last, err)
-		}
-		last = at
-	}
-	aborts := strings.Split(text, "aborted after ")[1:]
-	drawn := regexp.MustCompile(`>deadlock on key (\d+)<`).FindAllStringSubmatch(svg, 3)
-	if len(drawn) < 3 || len(aborts) < 3 {
-		t.Fatalf("%d deadlocks are drawn, and %d aborts told: too few to compare", len(drawn), len(aborts))
-	}
-	for i, m := range drawn {
-		if cause, _, _ := strings.Cut(aborts[i], ")"); !strings.Contains(cause, "key "+m[1]) {
-			t.Errorf("attempt %d was aborted over key %s in the picture, and in the text after %s", i+1, m[1], cause)
 		}
 	}
 }

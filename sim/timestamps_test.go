@@ -161,7 +161,7 @@ func TestOracleLatencyOfSingleClient(t *testing.T) {
 			res := runOne(t, spec)
 			mustBeOK(t, res)
 			n := count(res)
-			asked, answered := traffic(res, "timestamp"), traffic(res, "timestamp-reply")
+			asked, answered := messages(res, "timestamp"), messages(res, "timestamp-reply")
 			if asked != n || answered != n {
 				t.Fatalf("%d requests to the oracle and %d answers, by hand %d", asked, answered, n)
 			}
@@ -190,15 +190,6 @@ func TestOracleLatencyOfSingleClient(t *testing.T) {
 			}
 		})
 	}
-}
-
-func traffic(r *reports.Result, kind string) uint64 {
-	for _, m := range r.Resources.Messages {
-		if m.Kind == kind {
-			return m.Count
-		}
-	}
-	return 0
 }
 
 // wrote returns how many of a single client's requests wrote anything. Each of them made one log entry.

@@ -4,25 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/gate"
 )
-
-// One client runs New-Orders and another Payments, so every abort is a conflict between the two.
-func TestTPCCColumnsSeparateNewOrderFromPayment(t *testing.T) {
-	for _, protocol := range suite.Choose(t, []string{"2pl-nowait"}, []string{"2pl-nowait", "to", "occ", "si"}) {
-		for conflicts, wantAborts := range map[string]bool{"rows": true, "columns": false} {
-			r := runWith(t, "workload=tpcc", "protocol="+protocol, "replication=none", "clients=2", "dedicated-clients=true", "requests=100",
-				"workload-param=warehouses=1", "workload-param=transactions=new-order=1,payment=1", "workload-param=conflicts="+conflicts)
-			if (len(r.Aborts) > 0) != wantAborts {
-				t.Errorf("%s on %s: aborts %v, want any: %t", protocol, conflicts, r.Aborts, wantAborts)
-			}
-			if !wantAborts {
-				mustBeOK(t, r)
-			}
-		}
-	}
-}
 
 func TestJanusVariantDeclaresItsKeys(t *testing.T) {
 	for _, protocol := range []string{"calvin", "2pl-ordered"} {

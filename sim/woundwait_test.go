@@ -1,8 +1,6 @@
 package sim_test
 
 import (
-	"slices"
-	"strings"
 	"testing"
 )
 
@@ -19,22 +17,5 @@ func TestWoundWaitOnOneRow(t *testing.T) {
 	}
 	if fifo.AbortedAttempts < fifo.Committed {
 		t.Errorf("queue=fifo: aborts %v, want most attempts to be wounded as they wait", fifo.Aborts)
-	}
-}
-
-func TestDeparturesOfDeadlockPrevention(t *testing.T) {
-	const hotRows = "replication=quorum clients=8 requests=200 keys=8 ops=4 "
-	for settings, want := range map[string][]string{
-		"protocol=2pl-woundwait " + hotRows:                 nil,
-		"protocol=2pl-waitdie " + hotRows:                   {"older transaction waits"},
-		"protocol=2pl-waitdie " + oneHotRow + "clients=2":   nil,
-		"protocol=bamboo " + hotRows:                        {"first conflict", "retires every write"},
-		"protocol=bamboo " + hotRows + "param=retire-ops=1": {"first conflict"},
-		"protocol=bamboo " + hotRows + "clients=1":          nil,
-	} {
-		got := slices.DeleteFunc(runSettings(t, settings).Notes, func(note string) bool { return !strings.HasPrefix(note, "departure: ") })
-		if !slices.EqualFunc(got, want, strings.Contains) {
-			t.Errorf("%s: departures %q, want %q", settings, got, want)
-		}
 	}
 }

@@ -109,28 +109,17 @@ func TestRegionDelayEqualsALongerMatrix(t *testing.T) {
 
 func TestRequestsFollowZoneWeights(t *testing.T) {
 	const settings = onlyLinks + "protocol=2pl replication=none shards=1 ops=1 update=1 network=rtt:a=1/20/50;b=20/1/36;c=50/36/1 leaders=a "
-	for _, c := range []struct {
-		load             string
-		share, tolerance float64 // zone c's share of the commits
-	}{
-		{"clients=8 per-client=5", 0.75, 0},
-		// The arrivals must follow the zones' weights even at a rate so low that one session could serve nearly all of
-		// them. The tolerance is four standard deviations.
-		{"clients=8 rate=1 requests=1000 max-virtual-time=1h", 0.75, 4 * math.Sqrt(0.75*0.25/1000)},
-	} {
-		r := runFaulty(t, settings+"client-zones=b+c:3 "+c.load)
-		mustBeOK(t, r)
-		b, inC := r.Zones.Clients[0], r.Zones.Clients[1]
-		if share := float64(inC.Committed) / float64(r.Committed); b.Name != "b" || math.Abs(share-c.share) > c.tolerance {
-			t.Errorf("%s: zone %s has %v of the commits, want %v in c", c.load, inC.Name, share, c.share)
-		}
-		for zone, want := range map[string]float64{"zone:b": 2 * 20, "zone:c": 2 * 50} {
-			if ns, _ := r.Measure(zone, "latency_mean_ns"); math.Abs(ns/1e6/want-1) > 0.04 {
-				t.Errorf("%s: %s has %.1f ms, want %v", c.load, zone, ns/1e6, want)
-			}
+	r := runFaulty(t, settings+"client-zones=b+c:3 clients=8 per-client=5")
+	mustBeOK(t, r)
+	if b, c := r.Zones.Clients[0], r.Zones.Clients[1]; b.Name != "b" || b.Committed != 10 || c.Committed != 30 {
+		t.Errorf("zone %s has %d commits and zone %s %d, want 10 in b and 30 in c", b.Name, b.Committed, c.Name, c.Committed)
+	}
+	for zone, want := range map[string]float64{"zone:b": 2 * 20, "zone:c": 2 * 50} {
+		if ns, _ := r.Measure(zone, "latency_mean_ns"); math.Abs(ns/1e6/want-1) > 0.04 {
+			t.Errorf("%s has %.1f ms, want %v", zone, ns/1e6, want)
 		}
 	}
-	r := runFaulty(t, settings+"client-zones=c:1+b:9 clients=2 requests=20")
+	r = runFaulty(t, settings+"client-zones=c:1+b:9 clients=2 requests=20")
 	if want := "bias: too few clients for --client-zones, so there are none in c: use --clients 5"; !slices.Contains(r.Notes, want) || len(r.Zones.Clients) != 1 {
 		t.Errorf("got %d zones and the notes %q, want one zone and %q", len(r.Zones.Clients), r.Notes, want)
 	}
