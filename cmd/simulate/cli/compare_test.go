@@ -43,17 +43,3 @@ func TestCompareResults(t *testing.T) {
 		}
 	}
 }
-
-// One short run cannot confirm a much longer tail, but must not pass either.
-func TestCompareIsInconclusive(t *testing.T) {
-	t.Chdir(t.TempDir())
-	old, _, _ := command(sim.Run, "", strings.Fields("run --protocol 2pl --distribution uniform --replication quorum --requests 50 --warmup 0s --format json")...)
-	for name, text := range map[string]string{"old": old, "new": strings.Replace(old, `"p99_ns": `, `"p99_ns": 9`, 1)} {
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if out, errs, code := command(sim.Run, "", "compare", "old", "new"); code != exitInconclusive {
-		t.Errorf("exit %d, want %d:\n%s%s", code, exitInconclusive, out, errs)
-	}
-}

@@ -1,10 +1,7 @@
 package cli
 
 import (
-	"strings"
 	"testing"
-
-	"interleave/sim"
 )
 
 func TestOneReaderAndEightWriters(t *testing.T) {
@@ -26,9 +23,6 @@ func TestOneReaderAndEightWriters(t *testing.T) {
 		{"run --dedicated-clients --until p99>1s", "changes with the load", exitBadInput},
 		{"measure --dedicated-clients", "one request at a time", exitBadInput},
 	} {
-		out, errs, code := command(sim.Run, "", strings.Fields(c.line+settings)...)
-		if code != c.code || !strings.Contains(oneLine(out+errs), c.want) {
-			t.Errorf("%s: exit %d, want %d and %q:\n%s%s", c.line, code, c.code, c.want, out, errs)
-		}
+		wantOutput(t, c.line+settings, c.code, c.want)
 	}
 }

@@ -72,11 +72,17 @@ func forged(text, old, new string) string {
 	return string(other)
 }
 
-// TestVerifyAcrossVersions: who has made the same runs with another version has changed
-// nothing. Figures that are not those of the run count, whoever wrote them.
-func TestVerifyAcrossVersions(t *testing.T) {
+func TestVerifyAStoredExperiment(t *testing.T) {
 	t.Chdir(t.TempDir())
 	keepExperiment(t, "kept")
+	t.Run("another run", checkVerifyNamesTheRunThatDiffers)
+	t.Run("changed files", checkVerifyNamesWhatWasChanged)
+	t.Run("another version", checkVerifyAcrossVersions) // It leaves a run changed.
+}
+
+// checkVerifyAcrossVersions: who has made the same runs with another version has changed
+// nothing. Figures that are not those of the run count, whoever wrote them.
+func checkVerifyAcrossVersions(t *testing.T) {
 	later := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		res, err := sim.Run(ctx, r, o)
 		if res != nil {
@@ -107,10 +113,8 @@ func write(t *testing.T, name, text string) {
 	}
 }
 
-// TestVerifyNamesWhatWasChanged: a file of runs, or one that was made of them.
-func TestVerifyNamesWhatWasChanged(t *testing.T) {
-	t.Chdir(t.TempDir())
-	keepExperiment(t, "kept")
+// checkVerifyNamesWhatWasChanged: a file of runs, or one that was made of them.
+func checkVerifyNamesWhatWasChanged(t *testing.T) {
 	for name, text := range contents(t, "kept") { // order: each is changed alone
 		path := filepath.Join("kept", name)
 		changes := map[string]string{
@@ -135,10 +139,8 @@ func TestVerifyNamesWhatWasChanged(t *testing.T) {
 	}
 }
 
-// TestVerifyNamesTheRunThatDiffers, with its command.
-func TestVerifyNamesTheRunThatDiffers(t *testing.T) {
-	t.Chdir(t.TempDir())
-	keepExperiment(t, "kept")
+// checkVerifyNamesTheRunThatDiffers, with its command.
+func checkVerifyNamesTheRunThatDiffers(t *testing.T) {
 	other := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		command := r.Command()
 		if r.Protocol == "to" {

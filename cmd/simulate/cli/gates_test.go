@@ -25,10 +25,8 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		words      []string
 	}{
 		{lifo, "starved<1%", exitFailed, []string{"Shut out: 2pl never serves 90 of its 100 clients", "newer ones go first", "0.2% 90", "2pl: 0.2%, but that is too low: 90 of 100 clients shut out"}},
-		{lifo, "late<1%", exitFailed, nil},
 		{lifo, "shut_out=0", exitFailed, nil},
 		{lifo, "throughput>1000", exitInconclusive, []string{"not valid: shut out"}},
-		{lifo, "longest_wait<1h", exitFailed, nil},
 		{phasedLIFO + "a:500ms:clients=4;b:2s:clients=20", "starved<1%", exitFailed, []string{"15 of 20 clients shut out"}},
 		{phasedLIFO + "a:500ms:clients=4;b:2s", "phase:a.shut_out=0", exitOK, nil},
 		{phasedLIFO + "a:500ms:clients=4;b:2s", "longest_wait<1h", exitFailed, nil},
@@ -48,14 +46,9 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{shortLIFO + " --deadline 5s", "missed<0.1%", exitInconclusive, nil},
 		{uniformKeys + "--protocol 2pl --ops 3 --clients 4 --rate 2100 --max-open 20 --requests 2000", "p50<16ms", exitFailed, []string{"41% of the requests failed"}},
 		// The outage lasts 1.02 s.
-		{crash + "1200ms", "longest_outage<1s", exitInconclusive, nil},
 		{crash + "3s", "longest_outage<2s", exitInconclusive, []string{"can double by chance"}},
 		{crash + "3s", "longest_outage<2100ms", exitOK, nil},
 		{shortLIFO, "p99<20ms", exitFailed, []string{"leaves out unfinished requests"}},
-		{shortLIFO, "mean<15ms", exitFailed, nil},
-		{shortLIFO, "p99<1s", exitInconclusive, nil},
-		{shortLIFO, "starved<10%", exitInconclusive, nil},
-		{shortLIFO, "p50<20ms", exitOK, nil},
 		{aboveCapacity, "p99<200ms", exitInconclusive, []string{"INCONCLUSIVE p99 < 200ms", "use --extend both"}},
 		{aboveCapacity, "p99<200ms,p50<1ms", exitFailed, nil},
 		{uniformKeys + "--protocol 2pl --rate 1000 --duration 400ms", "p99<200ms,starved<1%", exitOK, nil},

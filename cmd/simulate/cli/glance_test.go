@@ -3,13 +3,11 @@ package cli
 import (
 	"strings"
 	"testing"
-
-	"interleave/sim"
 )
 
 // shortRun returns the output of simulate run for short runs.
 func shortRun(flags string) (stdout, stderr string) {
-	stdout, stderr, _ = command(sim.Run, "", strings.Fields("run --replication quorum --warmup 500ms "+flags)...)
+	stdout, stderr, _ = command(shared, "", strings.Fields("run --replication quorum --warmup 500ms "+flags)...)
 	return stdout, stderr
 }
 

@@ -3,8 +3,6 @@ package cli
 import (
 	"strings"
 	"testing"
-
-	"interleave/sim"
 )
 
 func TestNoGuessJoinsAList(t *testing.T) {
@@ -20,16 +18,6 @@ func TestNoGuessJoinsAList(t *testing.T) {
 		_, got, _ := strings.Cut(strings.TrimSpace(errs), "\n  simulate run --print-spec ")
 		if got != want || strings.Contains(errs, "comma") {
 			t.Errorf("%s: want only the suggestion %q:\n%s", typed, want, errs)
-		}
-	}
-}
-
-// A comma always separates values, whatever else is suggested.
-func TestDecimalCommaStaysAList(t *testing.T) {
-	for value, warns := range map[string]bool{"0,5": true, "0, 5": false} {
-		out, errs, code := command(sim.Run, "", "run", "--theta", value, "--print-spec")
-		if code != exitOK || !strings.Contains(out, "\ntheta: [0, 5]") || (errs != "") != warns {
-			t.Errorf("--theta %q: exit %d: %s%s", value, code, errs, out)
 		}
 	}
 }

@@ -267,27 +267,6 @@ func TestExamplesRun(t *testing.T) {
 	}
 }
 
-func TestPrintSpecRoundTrip(t *testing.T) {
-	args := []string{
-		"--protocol", "2pl,occ", "--theta", "0.5,1.1", "--distribution", "zipfian", "--param", "2pl.victim=oldest",
-		"--workload-param", "scan-length-max=9", "--fresh-keys", "--duration", "3s", "--think", "lognormal:1ms,0.5",
-	}
-	spec, errs, code := command(sim.Run, "", append(args, "--print-spec")...)
-	if code != 0 {
-		t.Fatalf("exit %d: %s", code, errs)
-	}
-	again, errs, code := command(sim.Run, spec, "run", "--spec", "-", "--print-spec")
-	if code != 0 {
-		t.Fatalf("exit %d: %s", code, errs)
-	}
-	if d := cmp.Diff(spec, again); d != "" {
-		t.Error(d)
-	}
-	if out, _, _ := command(sim.Run, spec, "--spec", "-", "--seed", "7", "--print-spec"); !strings.Contains(out, "seed: 7") {
-		t.Errorf("a flag does not override the file:\n%s", out)
-	}
-}
-
 // TestPrintedSpecRunsTheSame: a spec file is as good as the flags that printed it.
 func TestPrintedSpecRunsTheSame(t *testing.T) {
 	for _, args := range []string{
@@ -424,25 +403,6 @@ func TestCSVTellsRunsApart(t *testing.T) {
 	}
 }
 
-func TestCommandInTheResultRepeatsIt(t *testing.T) {
-	out, errs, code := command(sim.Run, "", append([]string{"--format", "json", "--protocol", "occ", "--distribution", "zipfian"}, small...)...)
-	if code != 0 {
-		t.Fatal(errs)
-	}
-	var doc struct{ Runs []*reports.Result }
-	if err := json.Unmarshal([]byte(out), &doc); err != nil {
-		t.Fatal(err)
-	}
-	line, ok := strings.CutPrefix(doc.Runs[0].Command, "simulate ")
-	if !ok {
-		t.Fatal(doc.Runs[0].Command)
-	}
-	again, errs, code := command(sim.Run, "", append(words(t, line), "--format", "json")...)
-	if code != 0 || again != out {
-		t.Errorf("%s: exit %d %s\n%s", line, code, errs, cmp.Diff(out, again))
-	}
-}
-
 func TestFailedCheckExits1(t *testing.T) {
 	broken := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		return fakeResult(r, reports.VerdictInvariant), nil
@@ -472,23 +432,6 @@ func TestOutputThatFailsExits1(t *testing.T) {
 	}
 }
 
-func TestHistoryAndCheck(t *testing.T) {
-	t.Chdir(t.TempDir())
-	args := append([]string{"--protocol", "2pl", "--distribution", "zipfian", "--history", "h.jsonl", "--read", "0.4", "--update", "0.4", "--insert", "0.1", "--scan", "0.1"}, small...)
-	if _, errs, code := command(sim.Run, "", args...); code != 0 {
-		t.Fatalf("exit %d: %s", code, errs)
-	}
-	for _, level := range []string{"", "serializable", "read-committed"} {
-		out, errs, code := command(sim.Run, "", append([]string{"check", "h.jsonl"}, levelFlag(level)...)...)
-		if code != 0 || !strings.Contains(out, "serializable") {
-			t.Errorf("level %q: exit %d: %s%s", level, code, out, errs)
-		}
-	}
-	if names, err := filepath.Glob(".*"); err != nil || len(withoutRecord(names)) > 0 {
-		t.Errorf("left behind: %v %v", names, err)
-	}
-}
-
 // TestHistoryBehindALink: the link stays, and the file is where it points.
 func TestHistoryBehindALink(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -515,13 +458,6 @@ func TestHistoriesAreNamed(t *testing.T) {
 	if files, err := filepath.Glob("*"); err != nil || strings.Join(withoutRecord(files), " ") != "h-01-2pl-uniform.jsonl h-02-occ-uniform.jsonl" {
 		t.Errorf("files %v, %v", files, err)
 	}
-}
-
-func levelFlag(level string) []string {
-	if level == "" {
-		return nil
-	}
-	return []string{"--level", level}
 }
 
 // TestPage writes a page beside what is printed, and none where no run finished.

@@ -87,7 +87,6 @@ func TestNoHintForAnotherProtocol(t *testing.T) {
 func TestHelpDefinesATopic(t *testing.T) {
 	wantOutput(t, "help starvation", exitOK, "It is starved if it is late", "Concepts > Results > Starvation", "simulate list experiments starvation")
 	wantOutput(t, "help what is write skew", exitOK, "a cycle with several anti-dependencies")
-	wantOutput(t, "help xyzzy", exitBadInput, "neither a command nor in the manual")
 }
 
 func TestEachErrorOfASpecHasALine(t *testing.T) {

@@ -109,7 +109,7 @@ func TestJobArrayJoins(t *testing.T) {
 	args := []string{"run", "--protocol", "2pl", "--distribution", "uniform", "--seed", "1..3", "--format", "json", "--jobs", "1"}
 	args = append(args, small...)
 	whole, _, _ := command(sim.Run, "", args...)
-	args = append(args, "--out", "kept")
+	args = append(args, "--charts", "throughput", "--out", "kept")
 	for _, id := range []string{"11", "12", "13", "14"} {
 		for name, value := range map[string]string{"ID": id, "MIN": "11", "MAX": "14", "STEP": "1", "COUNT": "4"} { // order: each sets its own
 			t.Setenv("SLURM_ARRAY_TASK_"+name, value)

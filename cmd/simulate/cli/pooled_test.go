@@ -22,15 +22,9 @@ func TestPartsOfASweepOnTheModel(t *testing.T) {
 	if d := cmp.Diff(contents(t, "whole"), contents(t, "parts")); d != "" {
 		t.Error(d)
 	}
-	wantOutput(t, sweep+" --replication raft --out library", exitOK)
-	wantOutput(t, "compare --exact library whole", exitOK, "identical to the baseline")
-}
-
-func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
-	t.Chdir(t.TempDir())
-	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --charts throughput --out kept"
-	wantOutput(t, sweep, exitOK, "exact model in 9 of 10 runs")
-	wantOutput(t, sweep+" --replication raft --details", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
+	// The library repeats the stored runs of the model.
+	wantOutput(t, sweep+" --replication raft --out parts --details", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
+	wantOutput(t, "compare --exact parts whole", exitOK, "identical to the baseline")
 }
 
 func TestSummariesCountTheRunsOfTheLibrary(t *testing.T) {

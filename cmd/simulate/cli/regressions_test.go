@@ -85,7 +85,7 @@ func TestTheNamedMetricIsTested(t *testing.T) {
 	record := func(out, stall string) {
 		c.write("s.sql", "\\set a random(1, 9)\nselect sold from seat where id = :a;\n\\sleep 20 ms\n"+
 			"update visits set n = n + 1 where id = 1 returning n \\gset\n\\if :n = 50\n\\sleep "+stall+" ms\n\\endif\n")
-		c.write(out+".json", c.run("run --spec tail.yaml --format json --out "+out, exitOK, ""))
+		c.write(out+".json", c.run("run --spec tail.yaml --format json --charts throughput --out "+out, exitOK, ""))
 	}
 	c.write("schema.sql", "create table seat (id int primary key, sold int); create table visits (id int primary key, n int);\n"+
 		"insert into visits values (1, 0);")

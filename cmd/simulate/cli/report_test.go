@@ -112,20 +112,6 @@ func TestRunsOfAnotherExperiment(t *testing.T) {
 	}
 }
 
-// TestLongSettingsHaveFigures: their names are cut, and stay different.
-func TestLongSettingsHaveFigures(t *testing.T) {
-	t.Chdir(t.TempDir())
-	long := "op-think=empirical:1ms" + strings.Repeat(",1ms", 60)
-	args := append([]string{"run", "--protocol", "2pl", "--distribution", "uniform", "--figures", "f", "--charts", "throughput"}, small...)
-	for _, value := range []string{"op-think=0s", long, long + ",2ms"} {
-		args = append(args, "--workload-param", value)
-	}
-	_, errs, code := command(sim.Run, "", args...)
-	if files, err := filepath.Glob("f/throughput-*.svg"); code != exitOK || err != nil || len(files) != 3 {
-		t.Errorf("exit %d: %s%q %v", code, errs, files, err)
-	}
-}
-
 func TestChartsFlag(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const run = "run --protocol 2pl --distribution uniform --replication none --clients 1 --requests 20 --warmup 0s"

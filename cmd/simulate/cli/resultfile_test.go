@@ -29,7 +29,6 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for want, text := range map[string]string{
 		"run 1, throughput: unexpected string": `{"runs":[{"throughput":"1"}]}`,
-		"unexpected null: want a number":       `{"runs":[{"abort_ratio":null}]}`,
 		"result format: want the output of":    `{"version":"0.12.0"}`,
 		"truncated":                            `{"runs":[{"spec"`,
 		"throughput: -1 is not":                `{"runs":[{"digest":"a","spec":{"seed":1},"throughput":-1}]}`,

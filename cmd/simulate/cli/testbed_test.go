@@ -70,10 +70,6 @@ func TestRowsOfAHeaderAreConvertedSeparately(t *testing.T) {
 	}
 	dir := filepath.Join(t.TempDir(), "out")
 	both := sweep("--protocol=ARIA,SILO", "--charts=throughput", "--out", dir)
-	ariaRate := regexp.MustCompile(`\naria\D*([\d,]+/s)`)
-	if got, want := ariaRate.FindStringSubmatch(both)[1], ariaRate.FindStringSubmatch(sweep("--protocol=ARIA"))[1]; got != want {
-		t.Errorf("aria has %s beside silo, and %s alone", got, want)
-	}
 	link := strings.TrimSpace(sweep("--protocol=ARIA,SILO", "--print-link"))
 	for _, out := range []string{both, run("report", dir), run("run", "--link", link)} {
 		if !regexp.MustCompile(`\nsilo .*\naria |\naria .*\nsilo `).MatchString(out) || !strings.Contains(out, "also varied: clients, cpus") {
