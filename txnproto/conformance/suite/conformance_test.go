@@ -27,6 +27,20 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 		test(t, With(txnproto.MustProtocol("si"), "conflict", "first-committer", "write skew", "phantom"))
 	})
 	t.Run("ssi, first committer", func(t *testing.T) { test(t, With(txnproto.MustProtocol("ssi"), "conflict", "first-committer")) })
+	p := txnproto.MustProtocol("postgres")
+	const level = "default_transaction_isolation"
+	t.Run("postgres at repeatable read", func(t *testing.T) { test(t, With(p, level, "repeatable read", "write skew", "phantom")) })
+	t.Run("postgres at serializable", func(t *testing.T) { test(t, With(p, level, "serializable")) })
+	p = txnproto.MustProtocol("innodb")
+	t.Run("innodb at serializable", func(t *testing.T) { test(t, With(p, "transaction_isolation", "serializable")) })
+	t.Run("innodb at read committed", func(t *testing.T) {
+		test(t, With(p, "transaction_isolation", "read-committed", "read skew", "lost update", "write skew", "phantom"))
+	})
+}
+
+// eachVariant is eachSound with further values of parameters, which get only the conformance suite.
+func eachVariant(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
+	eachSound(t, test)
 	for _, v := range []struct{ protocol, param, value string }{
 		{"2pl-waitdie", "queue", "youngest"},
 		{"2pl-waitdie", "queue", "youngest-guarded"},
@@ -42,15 +56,6 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 	} {
 		t.Run(v.protocol+", "+v.param+"="+v.value, func(t *testing.T) { test(t, With(txnproto.MustProtocol(v.protocol), v.param, v.value)) })
 	}
-	p := txnproto.MustProtocol("postgres")
-	const level = "default_transaction_isolation"
-	t.Run("postgres at repeatable read", func(t *testing.T) { test(t, With(p, level, "repeatable read", "write skew", "phantom")) })
-	t.Run("postgres at serializable", func(t *testing.T) { test(t, With(p, level, "serializable")) })
-	p = txnproto.MustProtocol("innodb")
-	t.Run("innodb at serializable", func(t *testing.T) { test(t, With(p, "transaction_isolation", "serializable")) })
-	t.Run("innodb at read committed", func(t *testing.T) {
-		test(t, With(p, "transaction_isolation", "read-committed", "read skew", "lost update", "write skew", "phantom"))
-	})
 }
 
 // quickEffort has few random schedules, but all exhaustive searches.
@@ -97,7 +102,7 @@ func conforms(t *testing.T, p *txnproto.Protocol) {
 	}
 }
 
-func TestEveryProtocolConforms(t *testing.T) { eachSound(t, conforms) }
+func TestEveryProtocolConforms(t *testing.T) { eachVariant(t, conforms) }
 
 // TestWholeSuitePasses has the searches that the sample of TestEveryProtocolConforms leaves out.
 func TestWholeSuitePasses(t *testing.T) {

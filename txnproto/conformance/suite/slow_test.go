@@ -12,5 +12,5 @@ import (
 // TestEveryProtocolConformsSlow runs every exhaustive search, and other random schedules than the default tests.
 func TestEveryProtocolConformsSlow(t *testing.T) {
 	search := property.Search{Schedules: 500, Seed: 0}
-	eachSound(t, func(t *testing.T, p *txnproto.Protocol) { Hold(t, p, search) })
+	eachVariant(t, func(t *testing.T, p *txnproto.Protocol) { Hold(t, p, search) })
 }
