@@ -35,7 +35,9 @@ const (
 )
 
 // librarySeconds returns a limit as the argument of a library, which enforces it.
-func librarySeconds(limit time.Duration) float64 { return limit.Seconds() * busytime.ChildFactor }
+func librarySeconds(limit time.Duration) float64 {
+	return float64(limit.Seconds() * busytime.ChildFactor)
+}
 
 // child is a running copy of a program. It is used under the lock of that program.
 type child struct {
