@@ -35,13 +35,14 @@ step_format() {
 }
 
 step_vet() {
-	go vet -tags slow,long ./...
-	go -C tools vet ./...
+	local module
+	for module in . tools tools/against tools/measure; do go -C "$module" vet -tags slow,long ./...; done
 }
 
 step_staticcheck() {
-	GOMEMLIMIT=3GiB tool staticcheck -tags slow,long ./...
-	go -C tools tool staticcheck ./...
+	local module staticcheck
+	staticcheck=$(tool -n staticcheck)
+	for module in . tools tools/measure; do (cd "$module" && GOMEMLIMIT=3GiB "$staticcheck" -tags slow,long ./...); done
 }
 
 # The project's own rules, and the tests of the tools. They read files outside their module, which the test cache ignores.
@@ -154,7 +155,6 @@ step_race() {
 step_databases() {
 	local files labs system job jobs=() status=0
 	need postgresql mariadb-server || true
-	go -C tools/against vet ./...
 	go -C tools/against test -json ./... | count
 	files=$(grep -lE '^[A-Z][a-z]*: ' course/labs/*/*.sql)
 	for system in sqlite postgres mariadb; do
@@ -176,16 +176,11 @@ step_wine() {
 	if [[ $(uname -sm) == 'Linux x86_64' ]] && need_wine; then scripts/wine smoke; else skip 'Wine is not installed'; fi
 }
 
-# One short cell on real etcd and PostgreSQL each: correct data and round-trip counts. The module is linted here, because
-# its drivers take a minute to compile.
+# One short cell on real etcd and PostgreSQL each: correct data and round-trip counts.
 step_servers() {
-	local staticcheck
 	tests_need etcd-server postgresql
-	staticcheck=$(tool -n staticcheck)
-	go -C tools/measure test -json -vet=all ./... | count
+	go -C tools/measure test -json ./... | count
 	scripts/measure --help >/dev/null
-	cd tools/measure || return
-	"$staticcheck" ./...
 }
 
 # The README's first command is deterministic, has all eight runs and passes its checks.
