@@ -52,7 +52,7 @@ var refusals = []string{
 }
 
 var (
-	ofProtocolFile = regexp.MustCompile(`\d/(protocols/|python-out|grades/)`)
+	ofProtocolFile = regexp.MustCompile(`\d/(protocols/|python-out|(canvas-)?grades/)`)
 	needsCode      = regexp.MustCompile(`only the command line can name code to execute|"protocol" has 1 unknown protocol`)
 )
 

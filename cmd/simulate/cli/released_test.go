@@ -84,7 +84,7 @@ var storedFormats = []struct {
 	{"link.txt", checkStoredLink, "0.2.0 0.11.0"},
 	{"results-phases.json", checkStoredPhases, "0.11.0"},
 	{"automatic-seeds", checkStoredAutomaticSeeds, ""},
-	{"rows", checkStoredRows, "0.12.0"},
+	{"results-rows.json", checkStoredRows, "0.12.0"},
 	{"spec-designs.yaml", checkComparisonWithItsRelease, "0.4.0"},
 	{"tune.json", checkStoredTuning, "0.3.0"},
 	{"*/*-request.json", checkStoredSearchIsVerified, "0.11.0"},

@@ -29,8 +29,8 @@ func checkStoredAutomaticSeeds(t *testing.T, dir string) {
 }
 
 // The run files have no rows, so the report must take their names and colours from the directory's spec.
-func checkStoredRows(t *testing.T, dir string) {
-	stored := fileText(t, filepath.Dir(dir)+"/results-rows.json")
+func checkStoredRows(t *testing.T, path string) {
+	dir, stored := filepath.Dir(path)+"/rows", fileText(t, path)
 	if colours := jsonValues(t, stored)[".runs[].row.colour"]; len(colours) != 2 {
 		t.Fatalf("the stored rows have the colours %v, want two", colours)
 	}
