@@ -41,7 +41,7 @@ func TestReleasedGrades(t *testing.T) {
 		}
 	}
 	p.edit("inputs/homework.yaml", "\nschedules:", "\ncredit: all\nschedules:")
-	p.run(1, words("test --assignment inputs/homework.yaml 0.11.0/submissions --out grades"))
+	p.run(1, words("test --assignment inputs/homework.yaml 0.11.0/submissions --out grades --schedules 200"))
 	stored := released.Text(t, "0.11.0", "grades/grades.csv")
 	for pattern, want := range map[string]string{
 		"grades/previous/*/grades.csv": stored,
