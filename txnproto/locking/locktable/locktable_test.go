@@ -152,6 +152,18 @@ func TestUnlock(t *testing.T) {
 	}
 }
 
+// Even keys are in one shard, and odd keys in the other. When t1 prepares, it waits for t3 on the first shard and for t2 on
+// the second. Then t2 waits for t1 on the first, whose probe must also follow t1 to the second.
+func TestProbesFollowLateWritesToEveryShard(t *testing.T) {
+	p := protocolOf("late", locktable.Rules{LateWrites: true}, withModes(locktable.S, locktable.U))
+	const steps = "t1 read 2,t2 read 1,t3 read 0,t1 update 0,t1 update 1,t2 update 2,t1 prepare,t2 prepare,wait 1s"
+	config := controltest.Config{Protocol: p, Shards: 2, Keys: 3, Present: []txnproto.Key{0, 1, 2}, Params: map[string]string{"detect": "probe"}}
+	states, _ := controltest.Play(config, strings.Split(steps, ","))
+	if got, want := states[len(states)-1], "t1 waits, t2 deadlock, t3 ready"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestParamsFollowTheRules(t *testing.T) {
 	got := fmt.Sprint(param.Names(locktable.Rules{}.Params()), param.Names(locktable.Rules{NoDetection: true}.Params()), param.Names(woundWait.Params()))
 	if want := "[detect detect-interval detect-after lock-timeout victim queue] [lock-timeout queue] [lock-timeout]"; got != want {
