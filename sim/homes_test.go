@@ -47,14 +47,15 @@ func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	const local, onlyLocalOrders = "workload-param=multi-home=0 ", "workload=tpcc workload-param=remote-lines=0 workload-param=remote-payments=0 "
 	for settings, want := range map[string]string{ // order: the cases are independent
 		local + "rate=500": "local",
-		local + "logic=node client-zones=c+a shards=6":         "local",
-		local + "workload=smallbank placement=range":           "local",
-		"workload-param=foreign-home=1 protocol=spanner":       "foreign",
-		"workload-param=multi-home=1 protocol=calvin":          "multi-home",
-		"workload-param=multi-home=1 workload=bank rate=50":    "multi-home",
-		onlyLocalOrders + "workload-param=warehouses=4":        "local",
-		onlyLocalOrders + "client-zones=b rate=100":            "local",
-		onlyLocalOrders + "client-zones=b leaders=a clients=2": "foreign",
+		local + "logic=node client-zones=c+a shards=6":           "local",
+		local + "workload=smallbank placement=range":             "local",
+		"workload-param=foreign-home=1 protocol=spanner":         "foreign",
+		"workload-param=multi-home=1 protocol=calvin":            "multi-home",
+		"workload-param=multi-home=1 workload=bank rate=50":      "multi-home",
+		onlyLocalOrders + "workload-param=warehouses=4":          "local",
+		onlyLocalOrders + "workload-param=warehouses=3 rate=100": "local",
+		onlyLocalOrders + "client-zones=b rate=100":              "local",
+		onlyLocalOrders + "client-zones=b leaders=a clients=2":   "foreign",
 	} {
 		r := runOne(t, regionalRun(t, settings+" requests=40"))
 		mustBeOK(t, r)

@@ -90,3 +90,8 @@ func TestStarvationWithAWaitClause(t *testing.T) {
 		t.Errorf("%v: %s: %s", err, r.Verdict, r.Why)
 	}
 }
+
+// The retries saturate the CPU, so each holder of the only row is slow, and sees over a thousand aborts. It commits nevertheless.
+func TestSlowLockHoldersAreNoLivelock(t *testing.T) {
+	mustBeOK(t, skewed(t, "protocol=2pl-nowait retry=immediate keys=1 ops=1 read=0 rmw=1 clients=600 cpus=1 cpu-message=50us warmup=0s requests=40"))
+}
