@@ -45,3 +45,12 @@ func TestDefaultClientsAreNeverTheLimit(t *testing.T) {
 		}
 	}
 }
+
+// The capacity is about 7,200 requests per second. A run with 768 clients also falls behind, but reports about 7,900,
+// because its easy requests overtake the contended ones. It must not replace the run with few clients.
+func TestManyClientsDoNotOverstateTheCapacity(t *testing.T) {
+	r := runWith(t, strings.Fields("protocol=to distribution=zipfian keys=300 theta=0.6 ops=3 replication=none check=false rate=8200")...)
+	if steadiness.Of(r).Sustained() || r.Throughput > 7400 {
+		t.Errorf("%.0f txn/s with %d clients and outcome %v, want an overload with at most 7,400", r.Throughput, r.Settings().Clients, r.Outcome())
+	}
+}
