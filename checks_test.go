@@ -43,7 +43,6 @@ func newScriptTree(t *testing.T) scriptTree {
 	}
 	tree.write("scripts/steps.sh", fakeSteps)
 	tree.write(currentFingerprint, "2pl, failure aa bb\nocc          cc dd\n")
-	tree.write("scripts/fingerprint/passed.txt", "")
 	tree.write("bin/node", "#!/bin/sh\necho ${NODE:-v26.0.0}\n")
 	// Without changes that git can see, a release gets as far as the evidence.
 	tree.want("git init -q; echo '*' >.git/info/exclude", 0, "^$")

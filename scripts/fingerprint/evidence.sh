@@ -7,6 +7,7 @@ fingerprint() { git hash-object scripts/fingerprint/testdata/current.txt; }
 
 # record_part NAME [FINGERPRINT] replaces the part's record. Without a fingerprint, the part has failed.
 record_part() {
+	touch "$passed_parts"
 	{ sed "/^$1 /d" "$passed_parts" && printf '%s %s\n' "$1" "${2:-failed}"; } | LC_ALL=C sort >"$passed_parts.$$"
 	mv "$passed_parts.$$" "$passed_parts"
 }
@@ -15,7 +16,7 @@ stale_parts() {
 	local name current stale=
 	current=$(fingerprint)
 	for name in $all_steps; do
-		if ! grep -qxF "$name $current" "$passed_parts"; then stale+=" $name"; fi
+		if ! grep -qsxF "$name $current" "$passed_parts"; then stale+=" $name"; fi
 	done
 	printf '%s' "${stale# }"
 }
