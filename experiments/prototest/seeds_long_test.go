@@ -55,7 +55,7 @@ func TestCorrectProtocolsPassOnEverySeed(t *testing.T) {
 func needs(t *testing.T, programs ...string) {
 	for _, program := range programs {
 		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed: scripts/check-all long installs it on Debian", program)
+			t.Skipf("%s is not installed: scripts/check-all long-protocols installs it on Debian", program)
 		}
 	}
 }
