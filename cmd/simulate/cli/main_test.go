@@ -21,6 +21,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/experiments/realcluster/transport"
 	"interleave/internal/base/names"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
@@ -39,6 +40,7 @@ const hangGuard = 5 * time.Minute
 // TestMain makes the test binary the command when it is started as such: by
 // tests, and by the command itself for its workers.
 func TestMain(m *testing.M) {
+	transport.MaxSilence = time.Hour // A busy machine must not end a real cluster.
 	if platform.Program() != "simulate" {
 		defaultJobs = 1 // A worker takes longer to start than a short run. Tests of workers pass --jobs.
 		dir, err := os.MkdirTemp("", "shared-runs-")

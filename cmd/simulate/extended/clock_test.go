@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"interleave/course/grading"
+	"interleave/experiments/realcluster/transport"
 	"interleave/internal/base/busytime"
 )
 
@@ -29,6 +30,7 @@ const libraryFactor = 1000
 // stopClock makes the time limits of this process stand still until its test calls advance. Every worker is this binary too, so no
 // outcome depends on the speed of the machine.
 func stopClock() {
+	transport.MaxSilence = time.Hour // between the processes of a real cluster
 	busytime.ChildFactor = libraryFactor
 	busytime.Tick = func(interval time.Duration) <-chan time.Time {
 		ticks, name := make(chan time.Time), commandClock
