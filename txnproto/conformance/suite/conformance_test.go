@@ -27,6 +27,7 @@ func eachSound(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 		test(t, With(txnproto.MustProtocol("si"), "conflict", "first-committer", "write skew", "phantom"))
 	})
 	t.Run("ssi, first committer", func(t *testing.T) { test(t, With(txnproto.MustProtocol("ssi"), "conflict", "first-committer")) })
+	t.Run("aria, fallback", func(t *testing.T) { test(t, With(txnproto.MustProtocol("aria"), "fallback", "true")) })
 	p := txnproto.MustProtocol("postgres")
 	const level = "default_transaction_isolation"
 	t.Run("postgres at repeatable read", func(t *testing.T) { test(t, With(p, level, "repeatable read", "write skew", "phantom")) })
@@ -45,7 +46,6 @@ func eachVariant(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 		{"2pl-waitdie", "queue", "youngest"},
 		{"2pl-waitdie", "queue", "youngest-guarded"},
 		{"2pl-woundwait", "timestamp", "attempt"},
-		{"aria", "fallback", "true"},
 		{"bamboo", "timestamp", "attempt"},
 		{"bamboo", "timestamp", "conflict"},
 		{"calvin", "locks", "exclusive"},

@@ -63,7 +63,8 @@
 //     under --max-attempts, stalls that phase for a whole timeout.
 //   - A client may never finish or retry, so a shard waits for it only until the timeout. A straggler,
 //     which has executed but missed the commit phase, moves to the next batch. It aborts with the reason
-//     validation if this one has overwritten what it read.
+//     validation if this one has overwritten what it read. When the fallback phase times out, its
+//     remaining reruns abort with the reason fallback-timeout.
 //   - The fallback is on or off for the whole run.
 //   - A transaction counts as read-only if it has declared so, or has only read at a single shard.
 //   - A scan reserves its key range, which prevents phantoms. A rollback to a savepoint does not shrink

@@ -99,7 +99,7 @@ func (f *fallback) cancelAll() {
 	for _, r := range slices.Backward(f.reruns) {
 		if f.expected[r.request] != nil {
 			f.barrier.cancel(r.request, f.host.Shard())
-			f.cancel(r.request, txnproto.LockTimeout)
+			f.cancel(r.request, abortFallbackTimeout)
 		}
 	}
 }

@@ -43,6 +43,8 @@ var (
 	abortWAW       = txnproto.RegisterReason("waw", "an earlier transaction of the batch wrote the same row")
 	abortRAW       = txnproto.RegisterReason("raw", "an earlier transaction of the batch wrote a row that it read")
 	abortRAWAndWAR = txnproto.RegisterReason("raw-and-war", "earlier transactions of the batch wrote what it read, and read what it wrote")
+
+	abortFallbackTimeout = txnproto.RegisterReason("fallback-timeout", "the fallback phase timed out before its rerun had finished")
 )
 
 var (
