@@ -60,10 +60,8 @@ func newWorkload(r *execution) *workload {
 				value, given = w.store(big.NewRat(in.Value, 1)), true
 			}
 		}
-		first := slices.IndexFunc(r.input.Ops, func(op schedule.Op) bool { return op.Kind.Writes() && op.Item == it })
 		w.initial = append(w.initial, value)
-		inserted := first >= 0 && r.input.Ops[first].Kind == schedule.Insert
-		w.absent = append(w.absent, !given && (inserted || slices.Contains(w.placeholders, it)))
+		w.absent = append(w.absent, r.input.StartsAbsent(it) || !given && slices.Contains(w.placeholders, it))
 	}
 	return w
 }

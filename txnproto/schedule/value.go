@@ -86,12 +86,22 @@ func (a *analysis) initialValue(item int) *big.Rat {
 	return nil
 }
 
+// StartsAbsent reports whether an item has no row at first: it has no initial value, and its first write is an insert.
+func (s *Schedule) StartsAbsent(item Item) bool {
+	first := slices.IndexFunc(s.Ops, func(op Op) bool { return op.Kind.Writes() && op.Item == item })
+	return first >= 0 && s.Ops[first].Kind == Insert && !slices.ContainsFunc(s.Initial, func(in Initial) bool { return in.Item == item })
+}
+
 // final returns the values after the schedule, or nil when nothing is known of any, and the notes
 // of values.
 func (a *analysis) final() (out []ItemValue, notes []string) {
 	values, notes := a.values()
 	for it, item := range a.items {
-		out = append(out, NewItemValue(item, a.initialValue(it)))
+		v := NewItemValue(item, a.initialValue(it))
+		if a.s.StartsAbsent(item) {
+			v.State = "absent"
+		}
+		out = append(out, v)
 	}
 	some := len(a.s.Initial) > 0
 	for i, x := range a.acc {
