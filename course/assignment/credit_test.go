@@ -24,6 +24,8 @@ func TestPointsMeasureWhatIsAdded(t *testing.T) {
 		// It passes both that the starter fails, and 3 of the 4 that no control fails: 40 + 40·3/4.
 		{"2pl-woundwait", four, "[schedule-2] 70"},
 		{"2pl", "schedules:\n" + older, "[] 100"},
+		// A submission without any check keeps its writes private, so avoiding a dirty read is no progress.
+		{"none", "isolation: read-committed\nschedules:\n- {schedule: x=1; w1(x=2) r2(x) a1 c2, expect: T2 reads x = 1}\n", "[isolation] 0"},
 		{"2pl", goal + "> 1", "[] 100"},
 		{"2pl", goal + "< 1", "[goal] 0"},
 		{"2pl-waitdie", "require: phantom\n" + goal + "< 1", "[goal] 50"}, // The starter has no scans.

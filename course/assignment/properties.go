@@ -63,7 +63,8 @@ func (a *Assignment) Advice(r *prototest.Report) string {
 func (c Case) check(protocol string) *property.Failure {
 	var r *stepwise.Result
 	err := pool.CatchPanic(func() (err error) {
-		r, err = stepwise.Run(protocol, nil, c.Schedule, stepwise.Options{})
+		// As a baseline, none stands for a submission, which cannot write in place.
+		r, err = stepwise.Run(protocol, nil, c.Schedule, stepwise.Options{PrivateWrites: true})
 		return err
 	})
 	f := &property.Failure{}

@@ -23,8 +23,8 @@ type performedOp struct {
 // deriveExecuted looks for a single-version schedule that is view equivalent to the run, and classifies it.
 //
 // It tries two placements of the writes: where they were granted, and at the commits that installed them. Under
-// locking the first is preferred, because no other transaction can access an item once its write is granted. Under
-// other protocols the second is.
+// locking the first is preferred, because no other transaction can access an item once its write is granted. It is
+// also preferred if the writes are in place. Under other protocols the second is.
 func (r *execution) deriveExecuted(view txnproto.View) {
 	last := make([]int, len(r.workload.items)) // the client that has written the final value of each key
 	for k := range last {
@@ -50,7 +50,7 @@ func (r *execution) deriveExecuted(view txnproto.View) {
 		}
 	}
 	placements := []bool{true, false} // whether the writes are at the commits
-	if r.protocol.Family == txnproto.FamilyLocking || execmode.Of(r.protocol).NeedsAccessSet() {
+	if r.protocol.Family == txnproto.FamilyLocking || execmode.Of(r.protocol).NeedsAccessSet() || r.writesInPlace() {
 		placements = []bool{false, true}
 	}
 	for _, deferred := range placements {
@@ -75,11 +75,20 @@ func (r *execution) deriveExecuted(view txnproto.View) {
 		}
 		r.result.Executed, r.result.ExecutedText = s, s.String()
 		r.result.Deferred = deferred
+		r.result.AsWritten = isSameOrder(plain, r.input.Ops)
 		r.result.Class = schedule.Classify(s, schedule.Options{MaxOrders: 4})
 		return
 	}
 	r.result.Notes = append(r.result.Notes,
 		"Not classified: this is a multiversion schedule (a transaction read or wrote a version other than the latest). The isolation check still applies.")
+}
+
+// isSameOrder reports whether the executed operations are the written ones, apart from values and local computations.
+func isSameOrder(executed, written []schedule.Op) bool {
+	written = slices.DeleteFunc(slices.Clone(written), func(op schedule.Op) bool { return op.Kind == schedule.Compute })
+	return slices.EqualFunc(executed, written, func(a, b schedule.Op) bool {
+		return a.Txn == b.Txn && a.Kind == b.Kind && a.Item == b.Item && a.End == b.End
+	})
 }
 
 // constant returns an expression for v, or nil if v is unknown or has too many digits.
@@ -141,6 +150,9 @@ func (r *execution) performed() []performedOp {
 			panic("stepwise: unknown event " + string(s.Event))
 		}
 		out = append(out, d)
+	}
+	if r.writesInPlace() {
+		return out
 	}
 	return r.withoutUndone(out)
 }

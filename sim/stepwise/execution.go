@@ -41,8 +41,8 @@ const (
 // reports later or for other transactions. Under a system, a systemTrace takes the place of both (system.go).
 //
 // When the event loop has ended, play completes the steps with what is known only afterwards: which wait each victim
-// belongs to (victims.go), and which timestamps decided (timestamps.go). conclude then checks the history, and
-// derives the executed schedule (executed.go).
+// belongs to (victims.go), which timestamps decided (timestamps.go), and which writes were not seen (unseen.go).
+// conclude then checks the history, and derives the executed schedule (executed.go).
 //
 // Invariant: observing changes no decision of the controller. Each attempt has one step for its begin, and at most
 // one for its commit or abort.
@@ -84,8 +84,9 @@ type execution struct {
 	skipped     map[txnproto.TxnID][]schedule.Item // its writes that the Thomas write rule has ignored
 	takenBack   map[txnproto.TxnID]int             // its number, if it has aborted after exposing its writes
 
-	writers map[client.ReadVersion]txnproto.TxnID // of each version that can be read
-	newest  []txnproto.Version                    // installed, by key
+	writers  map[client.ReadVersion]txnproto.TxnID // of each version that can be read
+	versions map[installedWrite]txnproto.Version
+	newest   []txnproto.Version // installed, by key
 
 	finishedTxns    int    // that have committed or will not be restarted
 	sequenced       int    // positions assigned in the global order
@@ -103,6 +104,7 @@ func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Sche
 		owner:       map[txnproto.TxnID]*program{},
 		endRecorded: map[txnproto.TxnID]bool{},
 		writers:     map[client.ReadVersion]txnproto.TxnID{},
+		versions:    map[installedWrite]txnproto.Version{},
 		installs:    map[txnproto.TxnID][]txnproto.Key{},
 		skipped:     map[txnproto.TxnID][]schedule.Item{},
 		takenBack:   map[txnproto.TxnID]int{},
@@ -140,6 +142,12 @@ func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Sche
 	}
 	r.assemble(params)
 	return r, nil
+}
+
+// writesInPlace reports whether the schedule runs as written; see withWritesInPlace.
+func (r *execution) writesInPlace() bool {
+	_, ok := r.controller.(*inPlace)
+	return ok
 }
 
 // assemble builds the bench around a traced controller.
@@ -193,6 +201,7 @@ func (r *execution) play() error {
 			return err
 		}
 	}
+	r.explainUnseenWrites()
 	r.conclude()
 	return nil
 }

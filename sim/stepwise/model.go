@@ -96,7 +96,7 @@ func (s *Step) operation() trace.Op {
 }
 
 func (s *Step) cause(use TimestampUse) trace.Reason {
-	r := trace.Reason{LastGap: s.overGap, By: s.by, FirstCommitter: s.claim, Comparisons: s.comparisons, Mechanism: s.Why}
+	r := trace.Reason{LastGap: s.overGap, By: s.by, FirstCommitter: s.claim, Comparisons: s.comparisons, Mechanism: s.Why, Unseen: s.unseen}
 	if !s.overGap {
 		r.Item = schedule.Item(s.Over)
 	}
@@ -124,6 +124,10 @@ func (s *Step) cause(use TimestampUse) trace.Reason {
 		r.Kind = trace.ObsoleteWrite
 	case s.Why != "":
 		r.Kind = trace.SystemRule
+	case s.private:
+		r.Kind = trace.PrivateCopy
+	case s.unseen != nil:
+		r.Kind = trace.UnseenWrite
 	}
 	return r
 }

@@ -12,11 +12,18 @@ import (
 	"interleave/txnproto/schedule"
 )
 
+// installedWrite is a committed attempt's write of a key.
+type installedWrite struct {
+	txn txnproto.TxnID
+	key txnproto.Key
+}
+
 // Installed implements nodes.InstallRecorder.
 func (r *execution) Installed(shard txnproto.ShardID, _ uint64, txn txnproto.TxnID, puts []txnproto.Put) {
 	for i := range puts {
 		k, v := puts[i].Key, puts[i].Version
 		r.writers[client.ReadVersion{Key: k, Version: v}] = txn
+		r.versions[installedWrite{txn, k}] = v
 		if r.protocol.Versioning == txnproto.VersionByAge && v < r.newest[k] {
 			r.skipped[txn] = append(r.skipped[txn], r.workload.items[k])
 			r.stamps.compareItem(txn, k, txnproto.Timestamp(r.newest[k]), trace.WTS)
@@ -122,6 +129,9 @@ func (r *execution) conclude() {
 		r.result.AnomalyNames = append(r.result.AnomalyNames, verdict.Anomalies[i].Title())
 	}
 	r.deriveExecuted(view)
+	if r.writesInPlace() {
+		r.result.judgeAsWritten()
+	}
 }
 
 // notRun lists the operations of p in the input that its last attempt did not reach.

@@ -122,8 +122,8 @@ func (p *program) submit(op *schedule.Op, a *txnproto.Action) (txnproto.Step, bo
 		a.Savepoint = p.current
 		return txnproto.StepSavepoint, true
 	case schedule.RollbackTo:
-		p.r.record(p, Step{Event: StepMarked})
 		at := p.savepointIndex(op.Savepoint)
+		p.r.record(p, Step{Event: StepMarked, savepoint: p.savepoints[at].number})
 		p.savepoints = p.savepoints[:at+1]
 		a.Savepoint = p.savepoints[at].number
 		return txnproto.StepRollbackTo, true
@@ -245,6 +245,9 @@ func (r *execution) operations(to []txnproto.Op, op *schedule.Op) []txnproto.Op 
 		o.Kind = txnproto.Write
 	case schedule.Insert:
 		o.Kind = txnproto.Insert
+		if r.writesInPlace() { // the classification has no duplicate keys
+			o.Kind = txnproto.Write
+		}
 	case schedule.Delete:
 		o.Kind = txnproto.Delete
 	default:

@@ -209,13 +209,13 @@ func (r *execution) recordRead(p *program, it schedule.Item, row txnproto.Row) {
 		return // the attempt was aborted while the reply was in flight
 	}
 	v := r.workload.value(row, it)
-	rd := ItemRead{Item: it, State: v.State, Value: v.Value, Fraction: v.Fraction, From: sourceInitial, writer: fromInitial}
+	rd := ItemRead{Item: it, State: v.State, Value: v.Value, Fraction: v.Fraction, From: sourceInitial, writer: fromInitial, version: row.Version}
 	switch {
 	case row.Own:
 		rd.From, rd.from = sourceOwn, &p.txn
 		rd.writer, rd.attempt = int(p.client), p.id
-	case row.Version != 0:
-		rd.attempt = r.writers[client.ReadVersion{Key: row.Key, Version: row.Version}]
+	case row.Version != 0, row.Dirty:
+		rd.attempt = r.writerOf(row)
 		w := r.owner[rd.attempt]
 		rd.From, rd.from = w.txn.String(), &w.txn
 		rd.writer = int(w.client)
@@ -227,6 +227,19 @@ func (r *execution) recordRead(p *program, it schedule.Item, row txnproto.Row) {
 		}
 	}
 	panic("stepwise: a read without a grant: " + r.input.Ops[p.current].String())
+}
+
+// writerOf returns the attempt that has written a row. A dirty row has no version, but only one open writer.
+func (r *execution) writerOf(row txnproto.Row) txnproto.TxnID {
+	if !row.Dirty {
+		return r.writers[client.ReadVersion{Key: row.Key, Version: row.Version}]
+	}
+	for _, s := range slices.Backward(r.result.Steps) {
+		if s.Event == StepGranted && s.source != nil && s.source.Kind.Writes() && s.source.Item == r.workload.items[row.Key] {
+			return s.attempt
+		}
+	}
+	panic("stepwise: a dirty read without a write")
 }
 
 // fromInitial is the writer of initial values.

@@ -82,6 +82,9 @@ type Step struct {
 	waitsBefore []schedule.WaitEdge // the waits-for graph before an abort by the protocol, with Options.State
 	comparisons []trace.Comparison  // Comparison is their text
 	state       *trace.State        // with Options.State
+	savepoint   int                 // of a rollback to a savepoint: the index of the operation that has set it
+	private     bool                // another transaction accesses the item of this write before the commit makes it visible
+	unseen      []string            // why this read does not return the last write, for each item to which that applies
 	wounds      []schedule.Txn      // the members of For that this lock request aborted, under wound-wait
 }
 
@@ -120,6 +123,7 @@ type ItemRead struct {
 	from    *schedule.Txn  // nil for the initial value
 	writer  int            // client, or fromInitial
 	attempt txnproto.TxnID // of the writer, or 0 for the initial value
+	version txnproto.Version
 }
 
 // Txn is the outcome of one transaction of an executed schedule.
@@ -168,6 +172,8 @@ type Result struct {
 	ExecutedText string `json:"executed,omitempty"`
 	// Deferred is set if the writes of that schedule are at the commits.
 	Deferred bool `json:"writes_at_commit,omitempty"`
+	// AsWritten is set if that schedule is the one that was submitted, with its implicit commits.
+	AsWritten bool `json:"-"`
 	// Class is the classification of that schedule.
 	Class *schedule.Classification `json:"classification,omitempty"`
 	// Waits is the waits-for graph when it had the most edges.

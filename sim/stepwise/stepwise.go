@@ -35,6 +35,9 @@ type Options struct {
 	Explain bool
 	// State keeps the locks, timestamps, versions and waits after each step in Result.Trace.
 	State bool
+	// PrivateWrites keeps the writes of the protocol none private until the commit, as those of a protocol in a file are.
+	// Otherwise none writes in place, and so executes the schedule exactly as it is written.
+	PrivateWrites bool
 	// Calls, unless nil, receives the calls of a protocol in a file, even if one of them fails.
 	Calls *calltrace.Log
 }
@@ -78,6 +81,9 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 		}
 	}
 	p = p.Under(params)
+	if p.Name == "none" && !opt.PrivateWrites {
+		p = withWritesInPlace(p)
+	}
 	if s.Timestamps != nil && slices.ContainsFunc(s.Txns(), func(t schedule.Txn) bool { return s.Timestamp(t) == 0 }) {
 		return nil, fmt.Errorf("schedule: timestamps %v: want one above 0 for every transaction, or none", s.Timestamps)
 	}

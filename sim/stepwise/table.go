@@ -110,6 +110,9 @@ func table(runs []*Result, style layout.Styler) string {
 			differing = append(differing, r.Protocol)
 		}
 	}
+	if slices.ContainsFunc(runs, func(r *Result) bool { return !r.AsWritten }) {
+		notes.Wrap("", "Each row describes what the protocol executed. Waits, aborts, private writes and older versions make that differ from the schedule as written.")
+	}
 	if differing != nil {
 		notes.Wrap("", "The simulator differs from the textbook's rules under "+strings.Join(differing, ", ")+".")
 	}

@@ -20,6 +20,8 @@ type ending struct {
 	rolledBack        []string // by themselves
 	unrecoverable     []string // committed, although a cascading rollback has reached them
 	active            []string // at the end
+	missedWrite       []string // with a read that does not return the last write
+	private           bool     // a write is private while another transaction accesses its item
 	stuck             bool     // a deadlock remains
 	// fails is set for SQL, where an error need not abort a transaction.
 	fails bool
@@ -43,6 +45,10 @@ func endingOf(steps []trace.Step, stuck bool) ending {
 			e.waited = appendNew(e.waited, name)
 		case s.Decision == trace.Aborted:
 			e.addAbort(name, abortCause(s))
+		case s.Reason.Unseen != nil:
+			e.missedWrite = appendNew(e.missedWrite, name)
+		case s.Reason.Kind == trace.PrivateCopy:
+			e.private = true
 		}
 	}
 	e.txns = len(txns)
@@ -111,6 +117,10 @@ func (e ending) headline() string {
 		return clause(e.waited, "wait") + ", " + clause(e.rolledBack, "roll") + " back"
 	case e.waited != nil:
 		return clause(e.waited, "wait")
+	case e.private:
+		return "Writes stay private, and nothing waits"
+	case e.missedWrite != nil:
+		return clause(e.missedWrite, "read") + " another version, and nothing waits"
 	case e.rolledBack != nil:
 		return clause(e.rolledBack, "roll") + " back, and nothing waits"
 	default:
@@ -166,6 +176,10 @@ type isolation struct {
 	serializable bool
 	anomalies    []string
 	kept         bool // the run has the isolation level that its protocol promises
+	// unrecoverable is set if the test of conflict serializability passes only because it ignores aborted writes.
+	unrecoverable bool
+	// contrast says how the run relates to the schedule as written, if that has an anomaly.
+	contrast string
 }
 
 func (i isolation) phrase() Phrase {
@@ -189,9 +203,13 @@ func (r *Run) conclude(protocol string, e ending, values string, i isolation) {
 		subject = "The run is then "
 	}
 	if i.serializable {
-		v.Detail = []Phrase{{Text: summary + subject}, i.phrase(), {Text: "."}}
+		v.Detail = []Phrase{{Text: summary + i.contrast + subject}, i.phrase(), {Text: "."}}
 	} else {
-		v.Headline = Phrase{strings.TrimSuffix("Not serializable: "+strings.Join(i.anomalies, ", "), ": "), Bad}
+		lacks := "Not serializable: "
+		if i.unrecoverable {
+			lacks = "Not recoverable: "
+		}
+		v.Headline = Phrase{strings.TrimSuffix(lacks+strings.Join(i.anomalies, ", "), ": "), Bad}
 		v.Detail = []Phrase{{Text: summary}, i.permission()}
 		r.markAnomaly(i)
 	}

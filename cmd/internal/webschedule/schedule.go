@@ -95,7 +95,11 @@ func (in *scheduleInput) runs(book *textbook.Result, simulated *stepwise.Result)
 	if simulated.Textbook == nil {
 		// The verdict describes the steps that are shown. Only the check of the history is the simulator's.
 		theirs.Verdicts, theirs.Notes = nil, append(theirs.Notes, ours.Notes...)
-		theirs.conclude(simulated.Protocol, endingOf(book.Trace, book.Stuck), tracefmt.FinalText(simulated.Final), isolationOf(simulated))
+		check, end := isolationOf(simulated), endingOf(book.Trace, book.Stuck)
+		// Unlike the simulator, the textbook's rules write in place.
+		inOrder := in.classify().Finding(schedule.TimestampOrdering).Holds == schedule.Yes
+		check.contrast = in.contrast(inOrder && end.waited == nil && end.aborted == nil, nil)
+		theirs.conclude(simulated.Protocol, end, tracefmt.FinalText(simulated.Final), check)
 		return []Run{theirs}
 	}
 	theirs.Name, ours.Name = "Textbook", "Simulator"
@@ -138,15 +142,36 @@ func (in *scheduleInput) simulatedRun(r *stepwise.Result) Run {
 	run := traceRun{
 		steps: withSkipped(r.Trace, in.parsed.Schedule.Ops), spans: in.spans, timestamps: r.FirstTimestamps(), explained: explanationTitle(r.Protocol),
 	}.convert()
-	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), tracefmt.FinalText(r.Final), isolationOf(r))
+	check := isolationOf(r)
+	check.contrast = in.contrast(r.AsWritten, r.Executed)
+	run.conclude(r.Protocol, endingOf(r.Trace, r.Stuck), tracefmt.FinalText(r.Final), check)
 	if run.Notes = r.Notes; r.Server != "" {
 		run.Notes = append(run.Notes, r.Server+".")
 	}
 	return run
 }
 
+// contrast returns the sentence that keeps a serializable run from contradicting the anomalies of the schedule as
+// written, or "" if that has none. executed may be nil.
+func (in *scheduleInput) contrast(asWritten bool, executed *schedule.Schedule) string {
+	const maxQuoted = 12 // operations; the text report has a longer schedule
+	switch {
+	case !slices.ContainsFunc(in.classify().Anomalies, func(a schedule.Anomaly) bool { return a.Group != schedule.Broad }):
+		return ""
+	case asWritten:
+		return "The schedule ran as written, but not every anomaly breaks serializability. "
+	case executed == nil || len(executed.Ops) > maxQuoted:
+		return "The protocol did not execute the schedule as written. "
+	default:
+		return "The protocol did not execute the schedule as written, but in effect " + (&schedule.Schedule{Ops: executed.Ops}).String() + ". "
+	}
+}
+
 func isolationOf(r *stepwise.Result) isolation {
 	check := isolation{serializable: r.Found == history.Serializable.String() || r.Found == history.StrictSerializable.String(), kept: r.Kept}
+	if c := r.Class; c != nil {
+		check.unrecoverable = c.Finding(schedule.ConflictSerializable).Holds == schedule.Yes && c.Finding(schedule.Recoverable).Holds == schedule.No
+	}
 	for _, name := range r.AnomalyNames {
 		check.anomalies = appendNew(check.anomalies, textbookName(name, r.Class))
 	}

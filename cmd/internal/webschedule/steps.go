@@ -128,6 +128,8 @@ func outcomeOf(s *trace.Step) (string, Tone) {
 		return "without its lock", Bad
 	case r.Kind == trace.MissingIntention, r.Kind == trace.LockedChild:
 		return "not allowed", Bad
+	case r.Kind == trace.PrivateCopy:
+		return cmp.Or(valueOf(s), string(s.Op.Action)+"s") + " privately", Neutral
 	case s.Decision == trace.Sequenced:
 		return "position " + strconv.Itoa(s.Position), Neutral
 	default:

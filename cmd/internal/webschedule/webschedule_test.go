@@ -116,8 +116,38 @@ func TestWriteSkewHasNoGreenCommit(t *testing.T) {
 	}
 }
 
+const (
+	crossedWrites = "w1(x=1) w2(y=2) w1(y=1) w2(x=2) c1 c2"
+	abortedRead   = "x=100; w1(x=200) r2(x) a1 c2"
+)
+
+func TestVerdictsTellTheRunFromTheWrittenSchedule(t *testing.T) {
+	const differs = "The protocol did not execute the schedule as written"
+	for _, c := range []struct{ text, protocol, headline, detail string }{
+		{crossedWrites, "none", "Not serializable: write cycle", "leaving x=2, y=1. "},
+		{abortedRead, "none", "Not recoverable: aborted read", "leaving x=100. "},
+		{"w1(x) w2(x) c1 c2", "none", "Nothing waits or aborts", "The schedule ran as written"},
+		{"w1(x) w2(x) c1 c2", "to", "Nothing waits or aborts", "The schedule ran as written"},
+		{crossedWrites, "occ", "Writes stay private, and nothing waits", differs + ", but in effect w1(x=1) w1(y=1) c1 w2(y=2) w2(x=2) c2. "},
+		{crossedWrites, "mvto", "Nothing waits or aborts", differs},
+		{abortedRead, "si", "Writes stay private, and nothing waits", differs + ", but in effect r2(x) a1 c2. "},
+		{"r1(x) w2(x) c2 r1(x) c1", "si", "T1 reads another version, and nothing waits", differs + ". "},
+		{lostUpdate, "2pl", "T2 aborts in a deadlock", differs},
+		{lostUpdate, "to", "T1 aborts: write too late", differs},
+		{"w1(x) c1 r2(x) c2", "occ", "Nothing waits or aborts", "Both commit. This run is "},
+	} {
+		v := mustRespond(t, Request{Text: c.text, Protocol: c.protocol}).Runs[0].Verdicts[0]
+		if v.Headline.Text != c.headline || !strings.Contains(v.Detail[0].Text, c.detail) {
+			t.Errorf("%s under %s: %+v, want %q and %q", c.text, c.protocol, v, c.headline, c.detail)
+		}
+	}
+}
+
 func TestSentences(t *testing.T) {
 	for _, c := range []struct{ text, protocol, step, want string }{
+		{abortedRead, "none", "2", "T2 reads x=200 from T1."},
+		{abortedRead, "occ", "1", "T1 writes x=200 in its private copy, which others cannot see until it commits."},
+		{abortedRead, "occ", "2", "T2 reads x=100; T1's write of x is still private."},
 		{lostUpdate, "2pl", "3", "T1 must wait to write x, because T2 holds a shared lock on x."},
 		{lostUpdate, "2pl", "4", "T1 and T2 now wait for each other, so the younger one, T2, is aborted."},
 		{lostUpdate, "to", "3", "T1 is too late to write x, because TS(T1)=1 < RTS(x)=2, so it is aborted."},

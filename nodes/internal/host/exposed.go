@@ -21,6 +21,11 @@ type supersededObserver interface {
 	Superseded(txn txnproto.TxnID, p txnproto.Put)
 }
 
+// inPlaceWriter is an exposer without isolation, under which a transaction can lose sight of its own write.
+type inPlaceWriter interface {
+	Overwritten(tx *txnproto.Txn, p *txnproto.Put) bool
+}
+
 func (e *exposedWrites) handle(m *wire.Message) {
 	if m.Kind != wire.MsgRelease {
 		e.mode.handle(m)
@@ -58,6 +63,11 @@ func (e *exposedWrites) read(b *branch, op *txnproto.Op, row *txnproto.Row) {
 
 func (e *exposedWrites) overlayRange(b *branch, op *txnproto.Op, committed []txnproto.Row) []txnproto.Row {
 	return e.exposer.SeeRange(&b.tx, op.Key, op.End, committed)
+}
+
+func (e *exposedWrites) overwritten(b *branch, p *txnproto.Put) bool {
+	w, ok := txnproto.As[inPlaceWriter](e.h.ctl)
+	return ok && w.Overwritten(&b.tx, p)
 }
 
 func (e *exposedWrites) onOverwrite(b *branch, k txnproto.Key) {

@@ -20,10 +20,12 @@ type rowAccess struct {
 
 // visibility decides whether a branch's writes are visible to others before it commits.
 type visibility interface {
-	// read sets row to the version of op.Key that b sees. REQUIRES: b has not written the key.
+	// read sets row to the version of op.Key that b sees. REQUIRES: b has no write of the key, or it is overwritten.
 	read(b *branch, op *txnproto.Op, row *txnproto.Row)
 	// overlayRange returns the committed rows of a scan, merged with the uncommitted writes that b sees.
 	overlayRange(b *branch, op *txnproto.Op, committed []txnproto.Row) []txnproto.Row
+	// overwritten reports whether another branch has replaced b's write p, so that b no longer reads it.
+	overwritten(b *branch, p *txnproto.Put) bool
 	// onOverwrite is called before b may replace or undo its write of k, if it has one.
 	onOverwrite(b *branch, k txnproto.Key)
 	// onLeaderLost is called for each branch that is alive when the term ends.
@@ -40,6 +42,8 @@ func (p privateWrites) read(_ *branch, op *txnproto.Op, row *txnproto.Row) {
 func (privateWrites) overlayRange(_ *branch, _ *txnproto.Op, committed []txnproto.Row) []txnproto.Row {
 	return committed
 }
+
+func (privateWrites) overwritten(*branch, *txnproto.Put) bool { return false }
 
 func (privateWrites) onOverwrite(*branch, txnproto.Key) {}
 
@@ -75,7 +79,7 @@ func (r *rowAccess) accessRow(b *branch, op *txnproto.Op, row *txnproto.Row) boo
 		return true
 	}
 	if op.Kind.Reads() && !op.OnlyLocks() {
-		if own := b.tx.Put(op.Key); own != nil {
+		if own := b.tx.Put(op.Key); own != nil && !r.visibility.overwritten(b, own) {
 			row.Value, row.Exists, row.Own = own.Value, !own.Deleted, true
 		} else {
 			r.visibility.read(b, op, row)
@@ -136,7 +140,7 @@ func (r *rowAccess) scan(b *branch, m *wire.Message, from int) {
 	rows = r.visibility.overlayRange(b, &m.Op, rows)
 	for i := range b.tx.Puts {
 		p := &b.tx.Puts[i]
-		if p.Key < m.Op.Key || p.Key >= m.Op.End {
+		if p.Key < m.Op.Key || p.Key >= m.Op.End || r.visibility.overwritten(b, p) {
 			continue
 		}
 		own := txnproto.Row{Key: p.Key, Value: p.Value, Exists: !p.Deleted, Own: true}

@@ -39,6 +39,8 @@ type Reason struct {
 	Intersections []Intersection `json:"intersections,omitempty"`
 	// Waited is the length of the wait before a "lock-timeout".
 	Waited time.Duration `json:"waited_ns,omitempty"`
+	// Unseen is a list of the writes that a read does not return although each is the last of its item, with the reasons.
+	Unseen []string `json:"unseen,omitempty"`
 	// Every step of a RepCRec test has a Mechanism too.
 	Mechanism string `json:"mechanism,omitempty"` // a production system's own account of the step
 }
@@ -60,9 +62,10 @@ const (
 	MissingIntention Cause = "missing-intention" // the parent is not locked in the required mode
 	LockedChild      Cause = "locked-child"      // a release leaves a child without the required lock on its parent
 	NoHierarchy      Cause = "no-hierarchy"      // only a hierarchy could tell whether a lock covers the access
-	PrivateCopy      Cause = "private-copy"
-	NoConflict       Cause = "no-conflict" // a validation succeeds
-	SystemRule       Cause = "system-rule" // the field "mechanism" has the explanation
+	PrivateCopy      Cause = "private-copy"      // no other transaction sees the write yet
+	UnseenWrite      Cause = "unseen-write"      // the field "unseen" has the explanation
+	NoConflict       Cause = "no-conflict"       // a validation succeeds
+	SystemRule       Cause = "system-rule"       // the field "mechanism" has the explanation
 
 	SiteUnavailable    Cause = "unavailable"          // only in RepCRec tests
 	SiteFailure        Cause = "site-failure"         // only in RepCRec tests

@@ -28,7 +28,7 @@ func Sentence(steps []trace.Step, i int) string {
 		}
 		text += "; this removes " + strings.Join(names, ", ")
 	}
-	return text + "."
+	return text + unseen(&n.Reason) + "."
 }
 
 // narrator words one step.
@@ -133,7 +133,7 @@ func (n narrator) access() string {
 func (n narrator) cover() string {
 	switch r := &n.Reason; r.Kind {
 	case trace.PrivateCopy:
-		return " in its private copy"
+		return " in its private copy, which others cannot see until it commits"
 	case trace.MissingLock:
 		return " without the lock that this requires"
 	case trace.ImplicitLock:

@@ -28,6 +28,7 @@ func Simulated(s *trace.Step, style layout.Styler) string {
 	if r.Mechanism != "" {
 		text += "; " + r.Mechanism
 	}
+	text += unseen(r)
 	if s.Decision == trace.Blocked {
 		text += deadlock(s, style)
 	}
@@ -41,6 +42,9 @@ func outcome(s *trace.Step, style layout.Styler) string {
 	case trace.Computed:
 		return cmp.Or(computed(s), "ok")
 	case trace.Granted:
+		if s.Reason.Kind == trace.PrivateCopy {
+			return resumes(s) + cmp.Or(accessed(s), string(s.Op.Action)+"s") + "; private until commit"
+		}
 		return resumes(s) + cmp.Or(accessed(s), "ok")
 	case trace.Blocked:
 		return blocksText(s, style)

@@ -76,6 +76,14 @@ func deadlock(s *trace.Step, style layout.Styler) string {
 	return "; " + style.Bad("DEADLOCK") + " " + schedule.JoinTxns(s.Reason.Cycle, " → ")
 }
 
+// unseen is the suffix of a read that does not return the last write.
+func unseen(r *trace.Reason) string {
+	if r.Unseen == nil {
+		return ""
+	}
+	return "; " + strings.Join(r.Unseen, ", and ")
+}
+
 // OwnWrite is the source of a value that its reader has written.
 const OwnWrite = "own"
 

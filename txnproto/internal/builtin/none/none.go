@@ -12,6 +12,8 @@
 //
 //	r1(x) r2(x) w1(x) w2(x) c1 c2   both commit, and the update of T1 is lost
 //
+// A textbook schedule is the exception: [interleave/sim/stepwise] runs it with writes in place.
+//
 // # Sharding
 //
 // Several prepared transactions can write the same row, and a leader may learn of their commits in
