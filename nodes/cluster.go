@@ -48,7 +48,8 @@ type Cluster struct {
 
 	detectingClients detectingClients // nil: the clients cannot detect failures; see detection.go
 
-	hostsRequests bool // a node has executed a request for a client; see Place
+	lastHosts []netsim.Site // by client: the node that last executed a request for it, or else its own site; see Place
+	turns     []int32       // by client: the number of earlier clients in its zone; see HostOf
 }
 
 var _ ReplicationHost = (*Cluster)(nil)
@@ -131,10 +132,14 @@ func (c *Cluster) SetClients(cl Clients) {
 	}
 	c.detectingClients, _ = cl.(detectingClients)
 	c.net.sites = make([]netsim.Site, cl.Len())
+	c.turns = make([]int32, cl.Len())
+	clientsAt := make([]int32, len(c.net.servers))
 	for i := range c.net.sites {
-		c.net.sites[i] = c.cfg.ClientSite(txnproto.ClientID(i))
+		site := c.cfg.ClientSite(txnproto.ClientID(i))
+		c.net.sites[i], c.turns[i] = site, clientsAt[site]
+		clientsAt[site]++
 	}
-	c.net.homes = slices.Clone(c.net.sites)
+	c.net.homes, c.lastHosts = slices.Clone(c.net.sites), slices.Clone(c.net.sites)
 	if first := c.cpuPools[0]; first.Clients {
 		first.hostClients()
 	}

@@ -108,9 +108,6 @@ type Config struct {
 	// BufferedWrites says that commit requests carry writes; see client.Config.BufferWrites.
 	BufferedWrites bool
 
-	// Home is a row of the shard whose leader runs a client's transactions, where these run at the
-	// nodes; false: any node may. Nil: none has a home.
-	Home func(txnproto.ClientID) (txnproto.Key, bool)
 	// ClientSite is where a client stands in the network.
 	ClientSite func(txnproto.ClientID) netsim.Site
 	RPCTimeout time.Duration

@@ -54,7 +54,7 @@ func (c *Cluster) DetectFailures() {
 	}
 	if c.shared.Keepalives = c.detectingClients != nil; c.shared.Keepalives {
 		c.detectingClients.DetectFailures(topology.Cluster{
-			Nodes: len(c.nodes), Replicas: c.groups, Leaders: leaders[:len(c.groups)], Home: c.cfg.homeShard, Faults: c.cfg.Faults,
+			Nodes: len(c.nodes), Replicas: c.groups, Leaders: leaders[:len(c.groups)], Faults: c.cfg.Faults,
 			HasBranch: func(s txnproto.ShardID, txn txnproto.TxnID) bool {
 				return c.serving[s] != nil && c.serving[s].host.HasBranch(txn)
 			},

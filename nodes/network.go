@@ -24,34 +24,6 @@ type handlers struct {
 	call, result event.HandlerID // send a stored procedure's message when its paused node resumes
 }
 
-// HostOf implements client.Cluster: clients without a home are spread over the nodes. Under
-// failure detection clients choose by themselves.
-func (c *Cluster) HostOf(client txnproto.ClientID) (txnproto.NodeID, bool) {
-	if s, ok := c.cfg.homeShard(client); ok {
-		if n, ok := c.Leader(s); ok && !c.nodes[n].hw.Down {
-			return n, true
-		}
-	}
-	for i := range c.nodes {
-		if n := c.nodes[(int(client)+i)%len(c.nodes)]; !n.hw.Down {
-			return n.hw.ID, true
-		}
-	}
-	return 0, false
-}
-
-func (cfg *Config) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) {
-	if cfg.Geography != nil && !cfg.Protocol.Leaderless {
-		return cfg.localShard(client), true
-	}
-	if cfg.Home != nil {
-		if row, ok := cfg.Home(client); ok {
-			return cfg.Placement.ShardOf(row), true
-		}
-	}
-	return 0, false
-}
-
 // Peek appends the latest committed rows in the range of op, without simulating a read. It reports false if the shard
 // has no leader.
 func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool) {
@@ -77,7 +49,7 @@ func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) {
 		c.net.sites[client] = c.net.homes[client]
 		return
 	}
-	c.net.sites[client], c.hostsRequests = netsim.Site(n), true
+	c.net.sites[client], c.lastHosts[client] = netsim.Site(n), netsim.Site(n)
 }
 
 // ToClient implements client.Cluster.
@@ -100,7 +72,7 @@ func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Ti
 		m.Node = c.services.at(m.Shard).node()
 	}
 	from := c.net.siteOf(client, m)
-	if m.Kind == wire.MsgAbort && c.hostsRequests {
+	if m.Kind == wire.MsgAbort {
 		from = c.abortSite(client, from, m.Node)
 	}
 	if n := c.net.nodeAt(from); n >= 0 && c.cfg.Faults.Paused(int(n)) {
@@ -119,8 +91,8 @@ func (c *Cluster) abortSite(client txnproto.ClientID, from netsim.Site, to txnpr
 	if c.net.nodeAt(from) >= 0 || c.shared.Detecting {
 		return from
 	}
-	if host, ok := c.HostOf(client); ok && c.cfg.Net.Blocked(netsim.Site(host), netsim.Site(to)) {
-		return netsim.Site(host)
+	if host := c.lastHosts[client]; host != from && c.cfg.Net.Blocked(host, netsim.Site(to)) {
+		return host
 	}
 	return from
 }

@@ -6,7 +6,6 @@ import (
 
 	"interleave/nodes/storage"
 	"interleave/txnproto"
-	"interleave/txnproto/commit"
 )
 
 // This file has what differs in a cluster with a copy of all rows in every region; see Config.Geography.
@@ -22,18 +21,6 @@ func (cfg *Config) firstCopy(s txnproto.ShardID) txnproto.ShardID {
 		return g.Shard(0, g.PartitionOf(s))
 	}
 	return s
-}
-
-// localShard returns the shard in a client's region to which it submits its transactions.
-func (cfg *Config) localShard(client txnproto.ClientID) txnproto.ShardID {
-	g := cfg.Geography
-	partition := int(client) / g.Regions % g.Partitions
-	if cfg.Home != nil {
-		if row, ok := cfg.Home(client); ok {
-			partition = g.PartitionOf(cfg.Placement.ShardOf(row))
-		}
-	}
-	return g.Shard(commit.Region(cfg.Net.Config().Sites[cfg.ClientSite(client)]), partition)
 }
 
 // distinctStores yields the leaders' stores, without the copies in other regions than the first.

@@ -44,8 +44,8 @@ func TestCostCheckOmitsRequestsAwaitingAdmission(t *testing.T) {
 func TestAdmissionWithoutEffectIsNoted(t *testing.T) {
 	const common = "admission=idle-cpu protocol=2pl-nowait logic=node distribution=uniform replication=none cpus=1 warmup=1ms requests=50 "
 	for settings, want := range map[string]string{
-		"shards=1 machines=3 clients=30":          "at nodes that lead no shard",
-		"shards=2 machines=3 clients=30":          "at nodes that lead no shard",
+		"network=five-regions leaders=london+tokyo+sao-paulo client-zones=dallas clients=30": "at nodes that lead no shard",
+		"shards=1 machines=3 clients=30":          "",
 		"shards=1 machines=1 clients=1 think=1ms": "(no transaction arrived at busy CPUs)",
 		"shards=3 machines=3 clients=30":          "",
 	} { // order: the cases are independent

@@ -111,10 +111,10 @@ func TestLightLoadUsesAllClocksAndNodes(t *testing.T) {
 	}
 	wantShares(t, r, quarters, 0.25, 0.25, 0.25, 0.25)
 
-	// The three nodes are in one zone, and only the first node has a shard. That node must execute a third of the
-	// requests. Those requests take one round trip, whereas the requests that another node executes take six.
-	r = runFaulty(t, onlyLinks+settings+"protocol=2pl update=1 shards=1 machines=3 logic=node")
-	if mean := time.Duration(r.Latency.MeanNS); math.Abs(float64(mean)/float64(r.Latency.MaxNS)-(1+2*6.0)/3/6) > 0.05 {
+	// The three nodes are in one zone, and the first node's shard has the only row. That node must execute a third of the
+	// requests. Those requests take one round trip, whereas the requests that another node executes take two.
+	r = runFaulty(t, onlyLinks+settings+"protocol=2pl read=1 ops=1 keys=1 shards=3 machines=3 logic=node")
+	if mean := time.Duration(r.Latency.MeanNS); math.Abs(float64(mean)/float64(r.Latency.MaxNS)-(1+2*2.0)/3/2) > 0.05 {
 		t.Errorf("latency %+v, want a third of the requests at the first node", r.Latency)
 	}
 }

@@ -212,7 +212,7 @@ func (r *run) assemble() error {
 		Disk: logDisk(s), SharedCPUs: cpuSharing(s),
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
 		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
-		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages), Home: homeOf(r.workload),
+		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages),
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(r.zones.OfClient(int(c))))
 		},
@@ -395,17 +395,6 @@ func (r *run) tracer() func([]byte) {
 		return nil
 	}
 	return func(line []byte) { _, _ = r.trace.Write(line) } // runOn reports a write error when it flushes
-}
-
-// homeOf returns a function that gives a key in a client's home partition. It returns nil if the workload defines no
-// home partitions. A client sends its stored procedures to the shard of that key.
-func homeOf(w txnproto.Workload) func(txnproto.ClientID) (txnproto.Key, bool) {
-	if h, ok := w.(interface {
-		Home(txnproto.ClientID) (txnproto.Key, bool)
-	}); ok {
-		return h.Home
-	}
-	return nil
 }
 
 // bufferedRetries returns how many of a client's requests may await their retries while it runs others, or 0 if it

@@ -173,9 +173,6 @@ func (w *bank) calibrateHomes() error {
 // SetHomes implements txnproto.Homed.
 func (w *bank) SetHomes(h *txnproto.Homes) (bool, error) { return w.byShard.setHomes(h) }
 
-// Home returns a row of the shard to which a client sends its stored procedures, if it has one.
-func (w *bank) Home(c txnproto.ClientID) (txnproto.Key, bool) { return w.byShard.homeRow(c) }
-
 // Divide implements txnproto.Divided.
 func (w *bank) Divide(shards int, rows shardRows) error {
 	return w.byShard.divide(shards, rows, w.keys, 1, max(2, w.auditKeys))
@@ -261,7 +258,7 @@ func (g *bankGenerator) Next(recycled txnproto.Program) txnproto.Program {
 		p = &bankProgram{}
 	}
 	p.gen, p.n, p.origin = g, g.next, g.origin
-	p.fresh = 0
+	p.fresh, p.homeRow = 0, homeRow{}
 	p.draw()
 	g.next++
 	return p
@@ -269,6 +266,7 @@ func (g *bankGenerator) Next(recycled txnproto.Program) txnproto.Program {
 
 // bankProgram is one transfer or audit.
 type bankProgram struct {
+	homeRow
 	gen    *bankGenerator
 	origin origin
 	n      uint64
@@ -321,7 +319,7 @@ func (p *bankProgram) drawKeys() {
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if w.byShard.parts != nil {
 		p.keys = slices.Grow(p.keys[:0], n)[:n]
-		w.byShard.draw(s, uint64(p.gen.client), p.origin, p.n, n, func(i int, in *part, row uint64) { p.keys[i] = in.row(row) })
+		p.homeRow = w.byShard.draw(s, uint64(p.gen.client), p.origin, p.n, n, func(i int, in *part, row uint64) { p.keys[i] = in.row(row) })
 		return
 	}
 	p.keys = p.keys[:0]

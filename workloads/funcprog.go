@@ -61,7 +61,10 @@ type FuncWorkload struct {
 	embedder txnproto.Workload // set by a built-in workload that overrides the initial rows
 	// plan is set by a built-in workload whose operations all follow from a request's arguments. It appends them to ops
 	// at the start of an attempt. Body finds them in Tx.ops, and the programs are txnproto.Declarers.
-	plan       func(tx *Tx, ops []txnproto.Op) []txnproto.Op
+	plan func(tx *Tx, ops []txnproto.Op) []txnproto.Op
+	// home is set by a built-in workload whose requests have a home shard. It may draw from Tx.Rand, as Body would.
+	home       func(tx *Tx) homeRow
+	ahead      Tx   // scratch: the argument of home
 	together   bool // see Pipeline
 	draws      draws
 	coroutines coroutinePool
@@ -188,6 +191,16 @@ type funcProgram struct {
 
 // Class implements txnproto.Program.
 func (p *funcProgram) Class() txnproto.ClassID { return p.class }
+
+// HomeRow implements clienthook.Homed.
+func (p *funcProgram) HomeRow() (txnproto.Key, bool) {
+	w := p.gen.w
+	if w.home == nil {
+		return 0, false
+	}
+	w.ahead = Tx{program: p, rand: *w.draws.keysOf(&p.gen.streams, p.n, 0)}
+	return w.home(&w.ahead).HomeRow()
+}
 
 // Failed is for clienthook.EndedByError.
 func (p *funcProgram) Failed() bool { return p.failed }

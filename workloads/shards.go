@@ -130,24 +130,23 @@ func (c *shardChoice) setHomes(at *txnproto.Homes) (used bool, err error) {
 	return true, c.homes.locate(at)
 }
 
-// homeRow returns a row of the client's own shard in its region, to which its stored procedures are sent. It
-// reports false without homes.
-func (c *shardChoice) homeRow(client txnproto.ClientID) (txnproto.Key, bool) {
-	h := c.homes
-	if h == nil {
-		return 0, false
-	}
-	shards := h.shards[h.OfClient(client)]
-	return c.parts[shards[int(h.rank[client])%len(shards)]].first, true
+// homeRow is a row of a request's home shard. Its zero value says that the request has none.
+type homeRow struct {
+	key   txnproto.Key
+	known bool
 }
 
-// draw chooses distinct items for a client's n-th request.
-func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, items int, take func(i int, in *part, item uint64)) {
+// HomeRow implements clienthook.Homed for the programs that embed a homeRow.
+func (h homeRow) HomeRow() (txnproto.Key, bool) { return h.key, h.known }
+
+// draw chooses distinct items for a client's n-th request, and returns its home.
+func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, items int, take func(i int, in *part, item uint64)) homeRow {
 	c.shards = slices.Grow(c.shards[:0], items)[:items]
+	var home int
 	if c.homes != nil {
-		c.assignByHome(s, txnproto.ClientID(client), n)
+		home = c.assignByHome(s, txnproto.ClientID(client), n)
 	} else {
-		c.assign(s, client, from, n)
+		home = c.assign(s, client, from, n)
 	}
 	const drawn = -1
 	for first, shard := range c.shards {
@@ -169,10 +168,12 @@ func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, 
 			take(i, part, item)
 		}
 	}
+	return homeRow{c.parts[home].first, items > 0} // a request without items scans all shards
 }
 
-// assign gives each item a shard. The items take turns among the request's shards, starting with the client's own.
-func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64) {
+// assign gives each item a shard. The items take turns among the request's shards, starting with the client's own,
+// which it returns.
+func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64) int {
 	switch {
 	case from.known:
 		client = from.sender
@@ -183,19 +184,23 @@ func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64
 	for i := range c.shards {
 		c.shards[i] = span[i%len(span)]
 	}
+	return span[0]
 }
 
 // assignByHome gives each item a shard. The items alternate between the request's homes. With txn-shards they also
-// take turns among its partitions, and otherwise each is in any shard of its home.
-func (c *shardChoice) assignByHome(s *rng.Stream, client txnproto.ClientID, n uint64) {
+// take turns among its partitions, and otherwise each is in any shard of its home. It returns the client's own shard
+// in the first home.
+func (c *shardChoice) assignByHome(s *rng.Stream, client txnproto.ClientID, n uint64) int {
 	h := c.homes
 	first, second := h.draw(s, client, len(c.shards))
 	var span []int
+	partition := int(h.rank[client])
 	if c.txnShards > 0 {
 		if !h.OpenLoop {
 			n = uint64(h.rank[client])
 		}
 		span = c.drawSpan(s, n, max(len(first), len(second)))
+		partition = span[0]
 	}
 	for i := range c.shards {
 		home := first
@@ -209,6 +214,7 @@ func (c *shardChoice) assignByHome(s *rng.Stream, client txnproto.ClientID, n ui
 		// Each round starts one partition later, so that the partition does not follow from the home.
 		c.shards[i] = home[span[(i+i/len(span))%len(span)]%len(home)]
 	}
+	return first[partition%len(first)]
 }
 
 // drawSpan chooses as many of n shards or partitions as txn-shards and remote ask for. The first is own modulo n.

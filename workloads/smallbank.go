@@ -84,6 +84,7 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		ReadOnly:    func(c txnproto.ClassID) bool { return c == classBalance },
 		Holds:       w.accountsLeft,
 		DecidesKeys: keysAreKnown,
+		home:        w.homeOf,
 	}
 	if w.benchBase {
 		w.Value = benchBaseBalance
@@ -111,20 +112,30 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 // SetHomes implements txnproto.Homed.
 func (w *smallBank) SetHomes(h *txnproto.Homes) (bool, error) { return w.byShard.setHomes(h) }
 
-// Home returns a row of the shard to which a client sends its stored procedures, if it has one.
-func (w *smallBank) Home(c txnproto.ClientID) (txnproto.Key, bool) { return w.byShard.homeRow(c) }
-
 // Divide implements txnproto.Divided.
 func (w *smallBank) Divide(shards int, rows shardRows) error {
 	return w.byShard.divide(shards, rows, w.Keys/2, 2, 2)
 }
 
+// customersOf returns the number of a transaction's customers.
+func customersOf(tx *Tx) int {
+	if tx.Class() == classAmalgamate || tx.Class() == classSendPayment {
+		return 2
+	}
+	return 1
+}
+
+// homeOf is FuncWorkload.home.
+func (w *smallBank) homeOf(tx *Tx) homeRow {
+	if w.byShard.parts == nil {
+		return homeRow{}
+	}
+	return w.byShard.draw(tx.Rand(), uint64(tx.Client()), tx.program.origin, tx.program.n, customersOf(tx), func(int, *part, uint64) {})
+}
+
 // draw chooses a transaction's customer, the payee of an Amalgamate or a SendPayment, and an amount in cents.
 func (w *smallBank) draw(tx *Tx) (customers [2]accounts, amount txnproto.Value) {
-	s, n := tx.Rand(), 1
-	if tx.Class() == classAmalgamate || tx.Class() == classSendPayment {
-		n = 2
-	}
+	s, n := tx.Rand(), customersOf(tx)
 	drawAmount := func() txnproto.Value { return txnproto.Value(1_00 + s.Uint64n(99_00)) }
 	if w.byShard.parts != nil {
 		w.byShard.draw(s, uint64(tx.Client()), tx.program.origin, tx.program.n, n, func(i int, in *part, c uint64) { customers[i] = accounts{in.row(2 * c), in.row(2*c + 1)} })

@@ -112,6 +112,7 @@ func newTPCC(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		ReadOnly:    func(c txnproto.ClassID) bool { return c == classOrderStatus || c == classStockLevel },
 		DecidesKeys: tpccDecidesKeys,
 		embedder:    w,
+		home:        w.homeOf,
 	}
 	if p.Choice("terminals") == "standard" {
 		w.Pause = terminalPause

@@ -73,11 +73,7 @@ func (w *tpcc) warehouseOf(tx *Tx) int64 {
 	return between(tx.Rand(), 0, w.warehouses-1)
 }
 
-// Home returns a row of a terminal's warehouse, to which the terminal sends its stored procedures.
-func (w *tpcc) Home(c txnproto.ClientID) (txnproto.Key, bool) {
-	warehouse, _ := w.terminal(c)
-	if w.benchBase != nil {
-		warehouse = w.benchBaseSite(c, 0).warehouse
-	}
-	return tpccKey(warehouse, tableWarehouse, 0, 0), !w.terminals.shared || w.terminals.local(c) != nil
+// homeOf is FuncWorkload.home. A request's home is the warehouse at which it is entered.
+func (w *tpcc) homeOf(tx *Tx) homeRow {
+	return homeRow{tpccKey(w.siteOf(tx).warehouse, tableWarehouse, 0, 0), true}
 }

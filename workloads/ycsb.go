@@ -259,9 +259,6 @@ func (w *ycsb) setShards(p txnproto.Params, clients int) (err error) {
 // SetHomes implements txnproto.Homed.
 func (w *ycsb) SetHomes(h *txnproto.Homes) (bool, error) { return w.byShard.setHomes(h) }
 
-// Home returns a row of the shard to which a client sends its stored procedures, if it has one.
-func (w *ycsb) Home(c txnproto.ClientID) (txnproto.Key, bool) { return w.byShard.homeRow(c) }
-
 // Classes implements txnproto.Workload.
 func (w *ycsb) Classes() []string {
 	names := make([]string, len(w.mix.classes))
@@ -362,6 +359,7 @@ type ycsbProgram struct {
 	class     txnproto.ClassID
 	pacer     pacer
 
+	homeRow
 	gen      *ycsbGenerator
 	origin   origin
 	n        uint64
@@ -481,9 +479,10 @@ func (p *ycsbProgram) drawKeys() {
 	}
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if from.byShard.parts != nil {
-		from.byShard.draw(s, p.gen.client, p.origin, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].key = in.row(row) })
+		p.homeRow = from.byShard.draw(s, p.gen.client, p.origin, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].key = in.row(row) })
 		return
 	}
+	p.homeRow = homeRow{}
 	for i := range p.ops {
 		op := &p.ops[i]
 		if op.kind == txnproto.Insert {

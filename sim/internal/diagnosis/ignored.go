@@ -271,8 +271,9 @@ func (r *run) whyAdmissionIsImmediate() message.Message {
 }
 
 func (r *run) whyNodesAreIdle() message.Message {
-	// Under --logic node, even a node without a replica is not idle, because it can execute stored procedures.
-	return when(r.Placement.NodesWithReplicas < r.Settings.Machines && r.Settings.Logic != "node", "beyond the nodes that hold a replica")
+	// A node without a replica can execute stored procedures if it is nearer than the leaders, or if they fail.
+	mayExecute := r.Settings.Logic == "node" && (len(r.Placement.Zones.Names) > 1 || len(r.Faults.Plan) > 0)
+	return when(r.Placement.NodesWithReplicas < r.Settings.Machines && !mayExecute, "beyond the nodes that hold a replica")
 }
 
 // slowsOnlyReplicas reports whether a plan does nothing but slow the disks of storage nodes.

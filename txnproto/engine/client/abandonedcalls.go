@@ -58,7 +58,7 @@ func (as *abandonedCalls) expire(d *detector) {
 			pending = append(pending, c)
 		case c.shard == noShard:
 			if c.node == d.host && !s.remote.active() {
-				d.nextHost()
+				d.avoidHost()
 			}
 		case c.alive:
 			d.leaders.countTimeout(c.shard)

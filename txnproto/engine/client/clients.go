@@ -91,6 +91,7 @@ type Clients struct {
 	attemptRecord AttemptRecord
 	endedAttempt  policy.Ended
 	requestRecord RequestRecord
+	candidates    []txnproto.NodeID // scratch for Cluster.HostOf and Cluster.Nearest
 	commitRecord  CommitRecord
 }
 

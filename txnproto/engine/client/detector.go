@@ -36,10 +36,11 @@ type detector struct {
 	keepalives uint64     // counts the keepalives sent; each keepalive's Message.Key is derived from the count
 	orphaned   bool       // the node that executed the attempt is gone, so no keepalives are sent
 
-	host         txnproto.NodeID  // the latest node chosen to execute a request
-	hostDeadline event.Time       // the deadline for a keepalive reply from detector.host
-	diverted     bool             // the preferred node (see preferredHost) has failed, so another node is in use
-	missed       txnproto.ShardID // the shard that the preferred node could not reach, or noShard
+	host         txnproto.NodeID   // the latest node chosen to execute a request
+	hostDeadline event.Time        // the deadline for a keepalive reply from detector.host
+	preferred    txnproto.NodeID   // the node that would have been chosen instead of host, had none failed
+	avoided      []txnproto.NodeID // the nodes that have failed to execute requests, oldest first; never all nodes
+	missed       txnproto.ShardID  // the shard that the preferred node could not reach, or noShard
 
 	dead bool // the client's process is down
 }
@@ -53,7 +54,7 @@ type pendingCall struct {
 }
 
 // DetectFailures makes the clients detect failures and find leaders through messages and timeouts. They then no
-// longer use Cluster.Leader, Cluster.HostOf or Clients.Unanswered. A nodes.Cluster calls this method.
+// longer use Cluster.Leader or Clients.Unanswered. A nodes.Cluster calls this method.
 func (c *Clients) DetectFailures(t topology.Cluster) {
 	c.topology = t
 	c.hTick = c.loop.Handle("client.tick", func(i uint64) { c.sessions[i].detector.tick() })
@@ -230,16 +231,17 @@ func (d *detector) expire() {
 	case stateStatement:
 		d.takeOver()
 	case stateInTransit:
-		// Resend the request to the next node, with the same sequence number. The copy that arrives first is
+		// Resend the request to another node, with the same sequence number. The copy that arrives first is
 		// executed, and a later copy only fetches the result.
-		d.nextHost()
+		d.avoidHost()
+		d.host = s.remote.host(d.avoided)
 		d.cancelCalls()
 		d.expect(noShard, d.host)
 		s.router.send(s.router.newMessage(wire.MsgRequest, 0, d.host))
 	default:
 		for _, c := range d.calls {
 			if c.shard == noShard {
-				d.nextHost()
+				d.avoidHost()
 			} else if c.deadline <= s.now() {
 				d.leaders.onTimeout(c.shard)
 				if s.c.cfg.Protocol.Leaderless {
@@ -256,7 +258,7 @@ func (d *detector) expire() {
 // takeOver moves the request from its executing node back to the client. The model assumes that an unreachable
 // node has stopped executing the request by now, because the node has not heard from the client either.
 func (d *detector) takeOver() {
-	d.nextHost()
+	d.avoidHost()
 	d.s.remote.onHostDown()
 	d.s.router.giveUp()
 }
@@ -392,14 +394,14 @@ func (d *detector) onReset(node txnproto.NodeID) {
 }
 
 // onHostReply handles a node's reply to a keepalive that was addressed to the node itself, not to a shard. A reply
-// from the client's preferred node (see preferredHost) can make the client use that node again. If the client had
-// left that node because the node could not reach a leader, reachedLeader must also be true. A reply without
-// reachedLeader may answer an earlier keepalive, and shows only that the node is up.
+// from the client's preferred node makes the client use that node again, and forget the nodes that failed after it.
+// If the client had left that node because the node could not reach a leader, reachedLeader must also be true. A reply
+// without reachedLeader may answer an earlier keepalive, and shows only that the node is up.
 func (d *detector) onHostReply(node txnproto.NodeID, reachedLeader bool) {
 	switch {
 	case !d.s.remote.runsAt(node):
-		if node == d.preferredHost() && (d.missed == noShard || reachedLeader) {
-			d.diverted, d.missed = false, noShard
+		if i := slices.Index(d.avoided, node); i >= 0 && node == d.preferred && (d.missed == noShard || reachedLeader) {
+			d.avoided, d.missed = d.avoided[:i], noShard
 		}
 	case d.leaders.unreachable != noShard:
 		d.takeOver()
@@ -408,30 +410,21 @@ func (d *detector) onHostReply(node txnproto.NodeID, reachedLeader bool) {
 	}
 }
 
-// preferredHost returns the node that should normally execute the client's requests. That is the leader of the
-// client's home shard or, if there is no home shard, a node chosen by the client's ID.
-func (d *detector) preferredHost() txnproto.NodeID {
-	s := d.s
-	if shard, ok := s.c.topology.Home(s.id); ok {
-		return d.leaders.entries[shard].Node
-	}
-	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
-}
-
-// chooseHost returns the node to submit a request to. While the client avoids its preferred node (see preferredHost),
+// chooseHost returns the node to submit a request to. While the client avoids the request's preferred node,
 // chooseHost also sends that node a keepalive. A reply shows that the node is up again. If the node had failed to
 // reach the leader of shard d.missed, the keepalive also tests whether the node can now reach that leader.
 func (d *detector) chooseHost() txnproto.NodeID {
 	// The executing node's last result reported a shard that the node could not reach, so switch to another node.
 	if d.leaders.unreachable != noShard {
-		d.nextHost()
+		d.avoidHost()
 	}
-	preferred := d.preferredHost()
-	if !d.diverted || d.host == preferred {
-		d.host, d.diverted = preferred, false
+	d.preferred = d.s.remote.host(nil)
+	if !slices.Contains(d.avoided, d.preferred) {
+		d.host = d.preferred
 		return d.host
 	}
-	m := d.newKeepalive(noShard, preferred)
+	d.host = d.s.remote.host(d.avoided)
+	m := d.newKeepalive(noShard, d.preferred)
 	if d.missed != noShard {
 		m.Hop, m.Target = wire.HopOut, d.leaders.entries[d.missed].Node
 	}
@@ -439,13 +432,19 @@ func (d *detector) chooseHost() txnproto.NodeID {
 	return d.host
 }
 
-// nextHost chooses the next node to execute requests, because d.host does not reply or cannot reach a leader.
-func (d *detector) nextHost() {
-	if d.host == d.preferredHost() {
+// avoidHost stops sending requests to d.host, because it does not reply or cannot reach a leader. Once all nodes have
+// failed, they are tried again in the same order.
+func (d *detector) avoidHost() {
+	if d.host == d.preferred {
 		d.missed = d.leaders.unreachable
 	}
 	d.leaders.resetSearches()
-	d.host, d.diverted = (d.host+1)%txnproto.NodeID(d.s.c.topology.Nodes), true
+	if !slices.Contains(d.avoided, d.host) {
+		d.avoided = append(d.avoided, d.host)
+	}
+	if len(d.avoided) == d.s.c.topology.Nodes {
+		d.avoided = slices.Delete(d.avoided, 0, 1)
+	}
 }
 
 // onHosted restarts the deadline for the executing node's keepalive reply. It is called when the request or a

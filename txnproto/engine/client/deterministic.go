@@ -78,14 +78,14 @@ func (d *deterministicCommit) onRejected(s *session, m *wire.Message) {
 }
 
 // nearestSequencer returns the shard whose sequencer receives the attempt. It prefers a shard led by the node that
-// executes the request. Otherwise it returns the first shard of the read/write set.
+// executes the request. Otherwise it returns a shard with one of the nearest leaders.
 func (d *deterministicCommit) nearestSequencer(s *session) txnproto.ShardID {
 	shards := s.c.cluster.Shards()
+	inTurn := func(i int) txnproto.ShardID { return txnproto.ShardID((int(s.id) + i) % shards) }
 	for i := range shards {
-		shard := txnproto.ShardID((int(s.id) + i) % shards)
-		if node, ok := s.router.leader(shard); ok && node == s.remote.node {
-			return shard
+		if node, ok := s.router.leader(inTurn(i)); ok && node == s.remote.node {
+			return inTurn(i)
 		}
 	}
-	return s.remote.localCopy(d.claims.list[0].Shard)
+	return inTurn(s.router.nearestLeader(shards, inTurn))
 }

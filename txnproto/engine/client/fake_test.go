@@ -190,10 +190,13 @@ func (f *fake) Leader(s txnproto.ShardID) (txnproto.NodeID, bool) {
 }
 func (f *fake) Pool() *wire.Pool { return &f.pool }
 
+// Nearest puts all nodes in one zone.
+func (f *fake) Nearest(_ txnproto.ClientID, all []txnproto.NodeID) []txnproto.NodeID { return all }
+
 // HostOf, Place and ToClient are stubs, because these tests do not set Config.AtNodes.
-func (f *fake) HostOf(txnproto.ClientID) (txnproto.NodeID, bool) { return 0, true }
-func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)         {}
-func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)    { f.reply(m) }
+func (f *fake) HostOf(_ txnproto.ClientID, _, _ []txnproto.NodeID) txnproto.NodeID { return 0 }
+func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)                           {}
+func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)                      { f.reply(m) }
 
 // AskOracle replies with the next timestamp from the clients' counter. The request and the reply each take
 // fakeOneWay.

@@ -110,6 +110,9 @@ func (lc *leaderCache) found(shard txnproto.ShardID, node txnproto.NodeID, term 
 	if lc.s.remote.active() || term > e.Term {
 		e.timeouts = 0
 	}
+	if node != e.Node {
+		lc.s.remote.usual = noNode
+	}
 	e.Leader, e.suspect, e.reset, e.searches = topology.Leader{Node: node, Term: term}, false, false, 0
 	if lc.unreachable == shard && e.timeouts < timeoutsToDivert {
 		lc.unreachable = noShard

@@ -2,6 +2,7 @@ package client
 
 import (
 	"interleave/txnproto"
+	"interleave/txnproto/engine/clienthook"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -18,6 +19,8 @@ type remote struct {
 	node      txnproto.NodeID // the executing node; noNode while the request is at the client
 	hasResult bool            // a result is in transit to the client
 	result    Ending
+	// usual caches the node for requests without a home shard. It is noNode at first, and after a change of leaders.
+	usual txnproto.NodeID
 }
 
 // active reports whether the request is at a node.
@@ -28,6 +31,40 @@ func (r *remote) awaitsNode() bool { return r.s.c.cfg.AtNodes && !r.active() }
 
 // runsAt reports whether the request is at the given node.
 func (r *remote) runsAt(node txnproto.NodeID) bool { return r.active() && r.node == node }
+
+// host returns the best node to execute the request, other than those to avoid.
+func (r *remote) host(avoid []txnproto.NodeID) txnproto.NodeID {
+	s, c := r.s, r.s.c
+	if p, ok := s.request.prog.(clienthook.Homed); ok {
+		if row, ok := p.HomeRow(); ok {
+			leader := r.homeLeader(c.cluster.ShardOf(row))
+			c.candidates = append(c.candidates[:0], leader)
+			return c.cluster.HostOf(s.id, c.candidates, avoid)
+		}
+	}
+	if r.usual != noNode && len(avoid) == 0 {
+		return r.usual
+	}
+	c.candidates = c.candidates[:0]
+	for shard := range txnproto.ShardID(c.cluster.Shards()) {
+		c.candidates = append(c.candidates, s.router.lastLeader(shard))
+	}
+	node := c.cluster.HostOf(s.id, c.candidates, avoid)
+	if len(avoid) == 0 {
+		r.usual = node
+	}
+	return node
+}
+
+// homeLeader returns the leader of a request's home shard or, under full replication, that of the nearest copy.
+func (r *remote) homeLeader(home txnproto.ShardID) txnproto.NodeID {
+	rt := &r.s.router
+	if regions := r.s.c.cfg.Regions; regions > 0 {
+		first := home // The placement names the first region's copy, and the others follow it.
+		home += txnproto.ShardID(rt.nearestLeader(regions, func(i int) txnproto.ShardID { return first + txnproto.ShardID(i) }))
+	}
+	return rt.lastLeader(home)
+}
 
 // localCopy returns, under full replication, the copy of shard that is in the executing node's region. Without
 // full replication, it returns shard itself.
@@ -47,16 +84,14 @@ func (r *remote) returning() bool { return r.s.state == stateInTransit && r.hasR
 // detach records that the request is back at the client.
 func (r *remote) detach() { r.node = noNode }
 
-// submit sends the request to a node for execution. If no node is up, it tries again later.
+// submit sends the request to a node for execution.
 func (r *remote) submit() {
-	s := r.s
-	s.state = stateInTransit
-	node, ok := s.router.host()
-	if !ok {
-		s.router.pollLeader()
+	r.s.state = stateInTransit
+	if d := r.s.detector; d != nil {
+		r.callNode(d.chooseHost())
 		return
 	}
-	r.callNode(node)
+	r.callNode(r.host(nil))
 }
 
 // callNode sends the request, or the request's next statement, to the given node.

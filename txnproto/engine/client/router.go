@@ -59,13 +59,31 @@ func (r *router) route(shard txnproto.ShardID, followerRead bool) (txnproto.Node
 	}
 }
 
-// host returns the node that should execute the request under Config.AtNodes, or false if
-// none is up.
-func (r *router) host() (txnproto.NodeID, bool) {
+// lastLeader returns the node that was last known to lead shard. Unlike leader, it never starts a search.
+func (r *router) lastLeader(shard txnproto.ShardID) txnproto.NodeID {
 	if d := r.s.detector; d != nil {
-		return d.chooseHost(), true
+		return d.leaders.entries[shard].Node
 	}
-	return r.s.c.cluster.HostOf(r.s.id)
+	node, _ := r.s.c.cluster.Leader(shard)
+	return node
+}
+
+// nearestLeader returns the first i below n for which the leader of shard(i) is nearest to where the request executes.
+// It skips each i whose shard is noShard. REQUIRES: there is another.
+func (r *router) nearestLeader(n int, shard func(i int) txnproto.ShardID) int {
+	c := r.s.c
+	c.candidates = c.candidates[:0]
+	for i := range n {
+		if shard(i) != noShard {
+			c.candidates = append(c.candidates, r.lastLeader(shard(i)))
+		}
+	}
+	nearest := c.cluster.Nearest(r.s.id, c.candidates)[0]
+	i := 0
+	for shard(i) == noShard || r.lastLeader(shard(i)) != nearest {
+		i++
+	}
+	return i
 }
 
 // moveTo makes the given node send and receive the session's messages. If the argument is noNode, the client sends
@@ -384,9 +402,7 @@ func (r *router) onLeaderPoll() {
 		}
 	case stateCommit:
 		s.commit.resolve()
-	case stateInTransit:
-		s.remote.submit()
-	case stateIdle, stateAdmission, stateTimestamp, stateThink, stateStatement, stateBackoff:
+	case stateIdle, stateInTransit, stateAdmission, stateTimestamp, stateThink, stateStatement, stateBackoff:
 	default:
 		panic("client: unknown session state")
 	}

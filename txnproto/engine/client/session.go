@@ -105,7 +105,7 @@ func (s *session) init(c *Clients, id txnproto.ClientID, gen txnproto.Generator)
 		commit:      committer{s: s},
 		request:     request{s: s, gen: gen},
 		slot:        policies.Entry{Client: id},
-		remote:      remote{s: s, node: noNode},
+		remote:      remote{s: s, node: noNode, usual: noNode},
 		timestamps:  timestamper{s: s},
 		serial:      serialBatch{s: s},
 	}

@@ -18,6 +18,12 @@ type ProgramObserver interface {
 	Ended(tx *txnproto.Info, o txnproto.Outcome, more bool)
 }
 
+// Homed is implemented by programs whose requests can have a home shard. Its leader runs them as stored procedures.
+type Homed interface {
+	// HomeRow returns a row of the request's home shard, or false if it has none. It may be called before Start.
+	HomeRow() (txnproto.Key, bool)
+}
+
 // BeginObserver is a client.Observer that is also told when an attempt begins.
 type BeginObserver interface {
 	AttemptBegan(tx *txnproto.Info)

@@ -18,8 +18,6 @@ type Cluster struct {
 	Nodes    int
 	Replicas [][]txnproto.NodeID // by shard
 	Leaders  []Leader            // by shard, initially
-	// Home returns the shard whose leader should execute a client's stored procedures, if any.
-	Home func(txnproto.ClientID) (txnproto.ShardID, bool)
 	// HasBranch reports whether the leader of a shard has a branch of the attempt. It is global
 	// knowledge, for the oldest timestamp only.
 	HasBranch func(txnproto.ShardID, txnproto.TxnID) bool
