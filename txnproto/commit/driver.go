@@ -99,10 +99,10 @@ type Round interface {
 	Send(i int, m Message)
 	// Call is Send for a message that needs an answer. A round has at most one for each participant.
 	Call(i int, m Message)
-	// Submit hands the commit to Role.Commit at the first participant, with only that shard's buffered
-	// writes. The engine then obtains the outcome, as it does without a driver. The driver must Send the
-	// other participants their first message before it returns, and is not called again. If a shard has
-	// no known leader, Submit reports false, and the engine repeats Driver.Start or aborts the attempt.
+	// Submit chooses a coordinator, moves it to the front of Participants, and hands the commit to Role.Commit there,
+	// with only that shard's buffered writes. The engine then obtains the outcome, as it does without a driver. The
+	// driver must Send the other participants their first message before it returns, and is not called again. If a
+	// shard has no known leader, Submit reports false, and the engine repeats Driver.Start or aborts the attempt.
 	Submit() bool
 	// Answered ends the call of the given kind to a shard, and returns that participant's index. It
 	// reports false if the round has no such call, as for a duplicate answer.

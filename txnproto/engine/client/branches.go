@@ -143,15 +143,25 @@ func (bs *branchSet) attachParticipants(m *wire.Message) {
 	}
 }
 
-// chooseCoordinator moves the coordinator's branch to the front of the list and returns it. The coordinator is the
-// first branch that has written, or the first branch if none has written.
-func (bs *branchSet) chooseCoordinator() *branch {
-	if i := bs.firstWriter(); i > 0 {
-		b := bs.list[i]
-		copy(bs.list[1:i+1], bs.list[:i])
-		bs.list[0] = b
-	}
-	return &bs.list[0]
+// chooseCoordinator moves the coordinator's branch to the front of the list, and returns its former index. Of the
+// branches that have written, or of all if none has, the coordinator is the first of those with the nearest leader.
+func (bs *branchSet) chooseCoordinator() int {
+	wrote := bs.firstWriter() >= 0
+	i := bs.s.router.nearestLeader(len(bs.list), func(i int) txnproto.ShardID {
+		if wrote && !bs.list[i].Wrote {
+			return noShard
+		}
+		return bs.list[i].Shard
+	})
+	moveToFront(bs.list, i)
+	return i
+}
+
+// moveToFront moves list[i] to index 0, and keeps the order of the other elements.
+func moveToFront[T any](list []T, i int) {
+	moved := list[i]
+	copy(list[1:i+1], list[:i])
+	list[0] = moved
 }
 
 // endAll tells every branch that the attempt has committed, without waiting for replies.

@@ -10,7 +10,8 @@ import (
 type coordinatedCommit struct{}
 
 func (coordinatedCommit) start(s *session) {
-	b := s.branches.chooseCoordinator()
+	s.branches.chooseCoordinator()
+	b := &s.branches.list[0]
 	if !s.branches.locate(b) {
 		s.commit.awaitLeader()
 		return

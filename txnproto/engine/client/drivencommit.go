@@ -67,8 +67,8 @@ func newDrivenCommit(s *session, driver commit.Driver, buffer *writeBuffer) *dri
 }
 
 func (d *drivenCommit) start(s *session) {
-	if len(s.branches.list) > 0 { // the attempt has no branches if all its reads came from a commit.Cache
-		s.branches.chooseCoordinator()
+	if i := s.branches.firstWriter(); i > 0 { // Systems keep a transaction's record with its first write, however far that is.
+		moveToFront(s.branches.list, i)
 	}
 	d.merged, d.ballots, d.drawn, d.unanswered, d.stamping = commit.Ballot{}, 0, 0, 0, false
 	d.charged = s.now()
@@ -277,6 +277,9 @@ func (d *drivenCommit) Submit() bool {
 		s.commit.awaitLeader()
 		return false
 	}
+	coordinator := s.branches.chooseCoordinator()
+	moveToFront(d.participants, coordinator)
+	moveToFront(d.calls, coordinator)
 	s.commit.startWith(coordinatedCommit{})
 	return true
 }

@@ -10,7 +10,7 @@ import (
 // interactively, at the client. The phases are:
 //
 //	claim     find the read and write set; see claimSet
-//	sequence  call the sequencer of the first shard that the program declares, which returns the position
+//	sequence  call the nearest sequencer among the shards of that set, which returns the position
 //	execute   run the program interactively
 //	commit    commit at the shards that were accessed, and release the locks on the other shards of the set
 type sequenced struct {
@@ -48,7 +48,8 @@ func (q *sequenced) onClaims(first txnproto.ShardID) {
 	}
 	op := q.claims.sequenceOp()
 	s.attempt.setOp(&op, blameNone)
-	s.ops.send(first, q)
+	shard := func(i int) txnproto.ShardID { return s.branches.list[i].Shard }
+	s.ops.send(shard(s.router.nearestLeader(len(s.branches.list), shard)), q)
 }
 
 func (q *sequenced) beforeSend(m *wire.Message) {
