@@ -51,6 +51,7 @@ type run struct {
 	loop      *event.Loop
 	net       *netsim.Net
 	zones     *zones.Layout
+	primary   int // the zone of the services
 	timetable timetable
 	workloads *phases.Set
 	workload  txnproto.Workload // the main one of workloads
@@ -169,6 +170,10 @@ func (r *run) assemble() error {
 	}
 	if r.zones, err = s.Zones(); err != nil {
 		return err
+	}
+	r.primary = s.PrimaryZones()[0]
+	if r.pilot != nil { // The services must not follow its one client.
+		r.primary = r.pilot.primary
 	}
 	atomicCommit := s.AtomicCommit()
 	netCfg.Loss, netCfg.Kinds = s.Loss, commitwire.KindNames(atomicCommit)

@@ -198,7 +198,7 @@ func (r *run) observePlacement() diagnosis.Placement {
 	layout.RoundTrip = nil
 	used := slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.cluster.Config().ReplicaNodes...))))
 	return diagnosis.Placement{
-		Zones: layout, NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
+		Zones: layout, Primaries: s.PrimaryZones(), NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
 		DefaultOrderingZone: s.Uses("ordering-zone") && !s.Changes("ordering-zone"),
 		LeadersAsDefault:    s.Changes("leaders") && r.placedAsDefault(func(s *spec.Run) { s.Leaders = "" }),
 		FollowersAsDefault:  s.Changes("followers") && r.placedAsDefault(func(s *spec.Run) { s.Followers = "" }),
@@ -214,7 +214,7 @@ func (r *run) placedAsDefault(reset func(*spec.Run)) bool {
 	// The sites of the services follow those of the nodes and the clients. Services take a prefix of Neighbours.
 	services := r.net.Config().Sites[r.spec.Machines+len(l.Names):]
 	n := len(slices.Compact(slices.Sorted(slices.Values(services))))
-	sameServices := slices.Equal(r.zones.Neighbours(l.Primary())[:n], l.Neighbours(l.Primary())[:n])
+	sameServices := slices.Equal(r.zones.Neighbours(r.primary)[:n], l.Neighbours(byDefault.PrimaryZones()[0])[:n])
 	sameReplicas := slices.EqualFunc(replicaNodes(r.zones, &r.spec), replicaNodes(l, &byDefault), slices.Equal)
 	return sameServices && sameReplicas
 }

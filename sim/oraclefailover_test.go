@@ -35,7 +35,7 @@ func TestOracleFailsOver(t *testing.T) {
 			if !suite.Samples(t, 3, i, j) {
 				continue
 			}
-			r := runSettings(t, withStandbys+"client-zones=b+c protocol="+protocol+" fault="+fault+"@200ms")
+			r := runSettings(t, withStandbys+"leaders=a+b+c client-zones=b+c protocol="+protocol+" fault="+fault+"@200ms")
 			mustBeOK(t, r)
 			failovers, outage := oracleFailovers(r), time.Duration(r.Availability.UnavailableNS)
 			if len(failovers) != 1 || failovers[0].From != "oracle" || !strings.HasPrefix(failovers[0].To, "oracle standby ") {

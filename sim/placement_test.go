@@ -57,7 +57,7 @@ func TestOrderOfZonesDoesNotChangeAQuorum(t *testing.T) {
 
 // When the first zone fails, the oracle's standbys must be in the two zones nearest to it.
 func TestStandbysAreNearest(t *testing.T) {
-	r := runSettings(t, "protocol=to timestamps=oracle machines=4 replicas=1 shards=1 clients=1 client-zones=b ops=1 think=50ms duration=3s "+
+	r := runSettings(t, "protocol=to timestamps=oracle machines=4 replicas=1 shards=1 clients=1 leaders=a client-zones=b ops=1 think=50ms duration=3s "+
 		"network=rtt:a=0/9/1/2;b=9/0/9/9;c=1/9/0/1;d=2/9/1/0 election-timeout=100ms fault=crash:service=oracle@200ms")
 	for _, traffic := range r.Zones.Traffic {
 		if traffic.From == "c" && traffic.To == "d" {
@@ -68,16 +68,18 @@ func TestStandbysAreNearest(t *testing.T) {
 }
 
 func TestNotesShowWhereTheOrderOfZonesMatters(t *testing.T) {
-	const all = "machines=5 shards=5 "
+	const all, equidistant = "machines=5 shards=5 ", "network=rtt:a=0/9/9;b=9/0/9;c=9/9/0 "
 	for settings, want := range map[string][]string{
-		"machines=3":                               {"nodes: dallas, washington, london (nodes)"},
-		"machines=5 shards=2":                      {"leaders: dallas, london (leaders)"},
-		all + "protocol=percolator":                {"oracle: dallas (leaders)"},
-		all + "protocol=foundationdb":              {"services: dallas (leaders)"},
-		all + "protocol=slog":                      {"global ordering: dallas (ordering-zone)"},
-		all + "protocol=detock":                    nil,
-		all + "protocol=tidb leaders=london":       nil,
-		all + "protocol=slog ordering-zone=dallas": nil,
+		"machines=3":                                  {"nodes: dallas, washington, london (nodes)"},
+		"machines=5 shards=2":                         {"leaders: dallas, london (leaders)"},
+		all + "protocol=percolator":                   nil,
+		all + "protocol=slog":                         nil,
+		equidistant + "protocol=percolator":           {"oracle: a (leaders)"},
+		equidistant + "protocol=foundationdb":         {"services: a (leaders)"},
+		equidistant + "protocol=slog":                 {"global ordering: a (ordering-zone)"},
+		equidistant + "protocol=detock":               nil,
+		equidistant + "protocol=tidb leaders=b":       nil,
+		equidistant + "protocol=slog ordering-zone=a": nil,
 	} {
 		s := specOf(t, strings.Fields("protocol=2pl distribution=uniform replication=quorum network=five-regions clients=5 ops=1 warmup=0s requests=5 "+settings)...)[0]
 		var got []string

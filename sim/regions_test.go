@@ -37,11 +37,11 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 		// SLOG sends each multi-home transaction to region a for ordering. A transaction on regions b and a then
 		// takes one round trip of 40 ms. A transaction on regions b and c travels from b to a (20 ms), from a to c
 		// (30 ms), and from c back to b (40 ms).
-		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2},
-		{"protocol=slog param=multi-home-epoch=1us ordering-zone=b " + multi, (40 + 80) / 2},
-		{"protocol=slog full-replication=sync " + local, 40},    // a round trip to the nearer follower
-		{"protocol=calvin full-replication=async " + local, 40}, // a round trip to region a
-		{"protocol=calvin full-replication=async ordering-zone=b " + multi, 0},
+		{"protocol=slog param=multi-home-epoch=1us ordering-zone=a " + multi, (40 + (20 + 30 + 40)) / 2},
+		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + 80) / 2},        // by default, it orders beside the clients
+		{"protocol=slog full-replication=sync " + local, 40},                        // a round trip to the nearer follower
+		{"protocol=calvin full-replication=async ordering-zone=first " + local, 40}, // a round trip to region a
+		{"protocol=calvin full-replication=async " + multi, 0},
 		{"protocol=calvin full-replication=sync ordering-zone=c " + local, 80 + 60},
 	} {
 		r := fullyReplicated(t, "client-zones=b clients=4 ops=2 requests=400 param=epoch=20us distribution=uniform "+c.settings)

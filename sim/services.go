@@ -62,7 +62,7 @@ type servicePlacer struct {
 func (r *run) newServicePlacer(n *netsim.Config) servicePlacer {
 	t := r.faults.timeouts
 	p := servicePlacer{
-		net: n, zones: r.zones.Neighbours(r.zones.Primary()), members: 1,
+		net: n, zones: r.zones.Neighbours(r.primary), members: 1,
 		timeouts: servicenode.Timeouts{Election: t.Election, Lease: t.Lease, Heartbeat: t.Heartbeat},
 	}
 	if r.spec.ServiceFailover && r.faults.plan.NeedsStandbys() {

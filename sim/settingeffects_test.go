@@ -207,7 +207,7 @@ func probes() []probe {
 		{"region-delay", "0s", "10ms", "network=three-zones", slower},
 		{"full-replication", "async", "sync", "regions=five-regions workload-param=multi-home=0 update=1", slower},
 		{"full-replication", "sync", "async", "regions=five-regions workload-param=multi-home=0 update=1", faster},
-		{"ordering-zone", "first", "tokyo", "regions=five-regions workload-param=multi-home=1 full-replication=async", slower},
+		{"ordering-zone", "central", "tokyo", "regions=five-regions workload-param=multi-home=1 full-replication=async", slower},
 		{"leaders", "tokyo", "dallas", regions + "client-zones=dallas", faster},
 		{"leaders", "any", "by-node", "network=five-regions machines=15", changes},
 		{"followers", "nearest", "next", regions + "leaders=washington client-zones=washington update=1", slower},

@@ -57,6 +57,10 @@ func aloneSpec(s *spec.Run, zone string) spec.Run {
 	p := s.Clone()
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
 	p.Priority, p.ClientZones = "", zone
+	if g, _ := s.Geography(); g != nil && s.Uses("ordering-zone") { // it must not follow the client
+		l, _ := s.Zones()
+		p.OrderingZone = l.Names[g.Ordering]
+	}
 	p.DedicatedClients = false // the one client must run every class
 	makePilotForeign(&p)
 	p.Retry, p.MaxAttempts = client.RetryImmediate, 2
@@ -146,6 +150,7 @@ func (l idleLatency) threshold() time.Duration {
 type pilotKey struct {
 	identity   string
 	generators int
+	primary    int
 	samples    int
 	ownDesign  bool
 }
@@ -218,11 +223,11 @@ func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []result
 
 // idleLatencies returns the latency of each class under s, from a pilot run or from the cache.
 func (r *run) idleLatencies(s spec.Run, observer *pilot) ([]idleLatency, error) {
-	observer.generators = r.generators()
+	observer.generators, observer.primary = r.generators(), r.spec.PrimaryZones()[0]
 	if r.opt.pilotLimit > 0 {
 		observer.samples = min(observer.samples, r.opt.pilotLimit)
 	}
-	key := pilotKey{s.Identity(), observer.generators, observer.samples, observer.ownDesign}
+	key := pilotKey{s.Identity(), observer.generators, observer.primary, observer.samples, observer.ownDesign}
 	if latencies, ok := pilots.Get(key); ok {
 		return latencies, nil
 	}
@@ -277,6 +282,7 @@ func thresholdsOf(classes []idleLatency, given time.Duration) (all []result.Thre
 type pilot struct {
 	txnproto.Workload
 	generators int  // number of generators in the main run; the workload's data may depend on this number
+	primary    int  // the zone of the main run's services
 	samples    int  // number of requests to measure in each class
 	ownDesign  bool // the run has the main run's protocol and parts
 	source     txnproto.Generator

@@ -25,7 +25,9 @@ const (
 	copiesAsync         = "async"
 	copiesSync          = "sync"
 
-	firstZone = "first"
+	// These values of ordering-zone name no zone. A zone with the same name takes precedence.
+	centralZone = "central"
+	firstZone   = "first"
 )
 
 func fullReplicationField() Field {
@@ -38,7 +40,7 @@ func fullReplicationField() Field {
 
 func orderingZoneField() Field {
 	f := textField(Field{
-		Name: "ordering-zone", Group: groupCluster, commaFree: true, Want: "the name of a zone, or " + firstZone,
+		Name: "ordering-zone", Group: groupCluster, commaFree: true, Want: "the name of a zone, " + centralZone + " (nearest to the clients) or " + firstZone,
 		help: message.Sprintf("with %v: the zone of calvin's log, and of slog's order of multi-home transactions", message.Setting("full-replication")),
 	}, func(r *Run) *string { return &r.OrderingZone })
 	f.set = func(r *Run, s string) error {
@@ -75,13 +77,16 @@ func (r *Run) Geography() (*commit.Geography, error) {
 		return nil, err
 	}
 	g := &commit.Geography{Regions: len(l.Names), Partitions: r.Shards / len(l.Names)}
-	name := cmp.Or(r.OrderingZone, firstZone)
-	at := slices.Index(l.Names, name)
-	if at < 0 && name != firstZone {
+	name := cmp.Or(r.OrderingZone, centralZone)
+	switch at := slices.Index(l.Names, name); {
+	case at >= 0:
+		g.Ordering = commit.Region(at)
+	case name == centralZone:
+		g.Ordering = commit.Region(r.PrimaryZones()[0])
+	case name != firstZone:
 		return nil, conflictf([]string{"ordering-zone", "network"}, "the network has no zone %q%s: want one of %s",
 			name, names.Suggestion(name, l.Names), strings.Join(l.Names, ", "))
 	}
-	g.Ordering = commit.Region(max(at, 0))
 	return g, nil
 }
 

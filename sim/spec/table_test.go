@@ -43,7 +43,7 @@ func TestAbsentSettingsHaveTheirFormerDefaults(t *testing.T) {
 func TestDefaultsAreThoseOfTheEngine(t *testing.T) {
 	for name, want := range map[string]string{
 		"commit": commit.Default, "start-spread": units.Duration(clienthook.StartSpread),
-		"leaders": zones.Any, "client-zones": zones.All, "ordering-zone": firstZone,
+		"leaders": zones.Any, "client-zones": zones.All, "ordering-zone": centralZone,
 	} {
 		if got := settingtable.Default(name); got != want {
 			t.Errorf("the default of %s is %q, want %q", name, got, want)

@@ -72,7 +72,7 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	}
 	l := &zones.Layout{Names: net.Zones, Nodes: r.Machines}
 	if r.Followers != followersNext && r.Leaders != byNode {
-		l.RoundTrip = func(a, b int) time.Duration { return net.RoundTrip(netsim.Zone(a), netsim.Zone(b)) }
+		l.RoundTrip = roundTrips(&net)
 	}
 	if l.IgnoreZones = r.Leaders == byNode && !slices.Contains(l.Names, byNode); !l.IgnoreZones && namesZones(r.Leaders) {
 		if l.Leaders, err = findZones("leaders", zones.ParseList(r.Leaders), l.Names); err != nil {
@@ -100,6 +100,18 @@ func (r *Run) Zones() (*zones.Layout, error) {
 		l.Weighted = zones.Apportion(l.Clients, clients.Weights)
 	}
 	return l, nil
+}
+
+func roundTrips(net *netsim.Config) func(a, b int) time.Duration {
+	return func(a, b int) time.Duration { return net.RoundTrip(netsim.Zone(a), netsim.Zone(b)) }
+}
+
+// PrimaryZones returns the best zones for the run's services, which go to the first of them; see zones.Layout.Primaries.
+// REQUIRES: Zones returns no error.
+func (r *Run) PrimaryZones() []int {
+	net, _ := netsim.Preset(r.Network, 1)
+	l, _ := r.Zones()
+	return l.Primaries(r.Shards, roundTrips(&net))
 }
 
 // ReportedZones returns the names of the zones that have clients. It returns nil

@@ -16,8 +16,8 @@ type ServiceType struct {
 	// and in fault targets such as service=log2.
 	Name  string
 	Count int
-	// Spread places the instances in different zones, in turn: the first zone, and then those nearest to it.
-	// Otherwise all are in the first zone.
+	// Spread places the instances in different zones, in turn: the zone that is best for the clients, and then those
+	// nearest to it. Otherwise all are in that one zone.
 	Spread bool
 	// Failover is what replaces an instance that fails. By default nothing does.
 	Failover Failover

@@ -11,7 +11,7 @@ func TestPlacementIsShown(t *testing.T) {
 	out := stdoutOf(t, words(t, "run --protocol spanner,percolator --distribution uniform --replication quorum --network five-regions --nodes 15 "+
 		"--requests 20 --warmup 0s --jobs 1 --details --html "+page)...)
 	for _, text := range []string{oneLine(out), fileText(t, page)} {
-		for _, want := range []string{"for protocol spanner: leaders in dallas, washington, tokyo; followers in", "; services in dallas"} {
+		for _, want := range []string{"for protocol spanner: leaders in dallas, washington, tokyo; followers in", "; services in washington"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("no %q in:\n%.3000s", want, text)
 			}

@@ -195,7 +195,7 @@ var Rows = []Row{
 		Label:  "Full replication",
 		Values: labels{"off": "Off", "async": "Asynchronous", "sync": "Synchronous"},
 	},
-	{Name: "ordering-zone", Default: "first", OmitDefault: true, Requires: all(OrdersGlobally, FullyReplicated), Label: "Ordering zone"},
+	{Name: "ordering-zone", Default: "central", OmitDefault: true, Requires: all(OrdersGlobally, FullyReplicated), Label: "Ordering zone"},
 	{Name: "loss", Default: "0", Label: "Packet loss", Share: true, AxisTitle: "Message loss probability"},
 	{
 		Name: "loss-recovery", Default: "fast", OmitDefault: true, Requires: all(Lossy), Label: "Loss recovery",

@@ -82,12 +82,23 @@ func (l *Layout) ClientZones(n int) []int {
 	return zones
 }
 
-// Primary returns the zone of what a cluster has only once, such as a timestamp oracle.
-func (l *Layout) Primary() int {
-	if l.Leaders == nil {
-		return 0
+// Primaries returns the zones that are best for what a cluster has only once, such as a timestamp oracle. That is the first
+// of Leaders if there are any. Otherwise it is the zones with a shard's leader that are nearest to the clients. The number
+// of clients does not matter, so that a sweep of the load moves nothing.
+func (l *Layout) Primaries(shards int, roundTrip func(a, b int) time.Duration) []int {
+	if l.Leaders != nil {
+		return []int{l.Leaders[0]}
 	}
-	return l.Leaders[0]
+	var withLeaders []int
+	for _, replicas := range l.Place(shards, 1) {
+		withLeaders = append(withLeaders, l.OfNode(replicas[0]))
+	}
+	slices.Sort(withLeaders)
+	var role Role
+	for client := range l.Cycle() {
+		role.Callers = append(role.Callers, l.OfClient(client))
+	}
+	return Nearest(slices.Compact(withLeaders), func(zone int) int { return zone }, role, roundTrip)
 }
 
 // Preferred reports whether a node is in a zone that is preferred for leaders.

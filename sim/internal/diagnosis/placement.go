@@ -35,15 +35,16 @@ func (r *run) placementNotes() (notes []note.Note) {
 	if l.Clients == nil && s.Clients < len(l.Names) {
 		add("clients", "client-zones", l.Names[:s.Clients])
 	}
-	if l.Leaders == nil && !s.FullyReplicated {
-		if r.Placement.HasServices {
-			add("services", "leaders", l.Names[:1])
-		} else if r.Placement.HasOracle {
-			add("oracle", "leaders", l.Names[:1])
+	if p := &r.Placement; len(p.Primaries) > 1 {
+		switch first := []string{l.Names[p.Primaries[0]]}; {
+		case p.DefaultOrderingZone:
+			add("global ordering", "ordering-zone", first)
+		case s.FullyReplicated: // leaders cannot be set
+		case p.HasServices:
+			add("services", "leaders", first)
+		case p.HasOracle:
+			add("oracle", "leaders", first)
 		}
-	}
-	if r.Placement.DefaultOrderingZone {
-		add("global ordering", "ordering-zone", l.Names[:1])
 	}
 	return notes
 }

@@ -15,16 +15,16 @@ func (r *run) inZones(n, nodes int) {
 }
 
 func TestPlacedByOrder(t *testing.T) {
-	seven := func(r *run) { r.inZones(7, 7) }
+	seven := func(r *run) { r.inZones(7, 7); r.Placement.Primaries = []int{0, 1} }
 	expect(t, "", seven)
 	expect(t, ": leaders in a (", seven, func(r *run) { r.Settings.Shards = 1 })
 	expect(t, "extra leaders in a (", seven, func(r *run) { r.Settings.Shards = 8 })
 	expect(t, "clients in a, b, c, d, e (", seven, func(r *run) { r.Settings.Clients = 5 })
 	threshold(t, "clients in a, b, c, d and 2 more", 7, 6, func(r *run, n int) { seven(r); r.Settings.Clients = n })
 	expect(t, "global ordering in a", seven, func(r *run) { r.Placement.DefaultOrderingZone = true })
-	threshold(t, "oracle in a", []int{1}, nil, func(r *run, leaders []int) {
+	threshold(t, "oracle in b", []int{1}, []int{1, 2}, func(r *run, best []int) {
 		seven(r)
-		r.Placement.HasOracle, r.Placement.Zones.Leaders = true, leaders
+		r.Placement.HasOracle, r.Placement.Primaries = true, best
 	})
 	threshold(t, "services in a", true, false, func(r *run, full bool) { seven(r); r.Placement.HasServices, r.Settings.FullyReplicated = true, full })
 	expect(t, "nodes in a, b, c (", func(r *run) { r.inZones(5, 3); r.Placement.Zones.Clients = []int{0} })

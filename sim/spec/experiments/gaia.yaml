@@ -30,6 +30,7 @@ param:
   epoch: 5ms
 
 regions: eight-regions
+ordering-zone: first
 backoff-max: 100ms
 nodes: 32
 shards: 32

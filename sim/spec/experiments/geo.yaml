@@ -28,6 +28,7 @@ workload-param:
   multi-home: [0, 0.1, 0.25, 0.5, 1]
 
 regions: eight-regions
+ordering-zone: first
 backoff-max: 100ms
 shards: 16
 nodes: 16

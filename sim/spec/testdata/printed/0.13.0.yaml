@@ -223,7 +223,7 @@ workload-param:
 #leaders: any # zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; by-node: spread by node number alone)
 #client-zones: all # zones of the clients, joined by +; they get equal shares, or shares in proportion to weights, as in dallas:3+london:1
 #full-replication: ["off", async] # every zone has a copy of all rows, and executes all transactions: async (a log is durable within its zone; the default of slog and detock) or sync (on a majority of its replicas, in several zones)
-#ordering-zone: first # with --full-replication: the zone of calvin's log, and of slog's order of multi-home transactions
+#ordering-zone: central # with --full-replication: the zone of calvin's log, and of slog's order of multi-home transactions
 #loss: 0 # packet loss probability; lost messages are retransmitted
 #cpus: 4 # CPUs (cores) per node; 0 = unlimited
 #shared-cpus: none # who shares a pool of CPUs: none, all (the nodes and the clients), or groups such as clients+n1+n2/n3:4, where :4 replaces --cpus; clients in a group pay --cpu-message

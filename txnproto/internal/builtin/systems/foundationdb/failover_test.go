@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-const threeZones = "network=rtt:a=0.1/1/1;b=1/0.1/1;c=1/1/0.1 client-zones=b+c clients=4 keys=20 ops=2 think=5ms duration=1s rpc-timeout=20ms election-timeout=100ms "
+const threeZones = "network=rtt:a=0.1/1/1;b=1/0.1/1;c=1/1/0.1 leaders=a+b+c client-zones=b+c clients=4 keys=20 ops=2 think=5ms duration=1s rpc-timeout=20ms election-timeout=100ms "
 
 // A controller is elected within two election timeouts, and misses the old machines' pings for two RPC timeouts.
 // Clients ask it at least every two.
