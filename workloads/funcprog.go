@@ -235,7 +235,7 @@ func (p *funcProgram) Start(attempt int, fresh bool) {
 		keysOf = attempt
 	}
 	keysOf |= p.earlier << 32
-	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf), rows: p.tx.rows, ops: p.tx.ops}
+	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf), rows: p.tx.rows, ops: p.tx.ops, roundEnds: p.tx.roundEnds}
 	p.finished, p.failed = false, false
 	if plan := p.gen.w.plan; plan != nil {
 		p.tx.ops = plan(&p.tx, p.tx.ops[:0])
@@ -247,6 +247,9 @@ type plannedProgram struct{ *funcProgram }
 
 // Declare implements txnproto.Declarer.
 func (p plannedProgram) Declare(ops []txnproto.Op) []txnproto.Op { return append(ops, p.tx.ops...) }
+
+// RoundEnds implements clienthook.Dispatched.
+func (p plannedProgram) RoundEnds() []int { return p.tx.roundEnds }
 
 // Next implements txnproto.Program.
 func (p *funcProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {
@@ -322,6 +325,8 @@ type Tx struct {
 	held    []txnproto.Op  // writes that go out with the next operation; see Pipeline
 	fetched []txnproto.Row // see Fetch
 	dead    bool
+	// roundEnds is set by a FuncWorkload.plan that divides ops into rounds; see clienthook.Dispatched.
+	roundEnds []int
 }
 
 // Class returns the request's class.

@@ -11,20 +11,28 @@ import (
 const (
 	variantJanus = "janus"
 
-	janusHelp = "janus = one-shot transactions with conflicts on columns, a fixed district for each client and no update of W_YTD, as in Janus's testbed"
+	janusHelp = "janus = transactions of one to three rounds, with conflicts on columns, a fixed district for each client and no update of W_YTD, as in Janus's testbed"
 )
 
-// janusTPCC is TPC-C as the testbed of Janus runs it (src/bench/tpcc of github.com/NYU-NEWS/janus, at commit 58b9146d). It
-// differs from the specification in these ways:
+// janusTPCC is TPC-C as the testbed of Janus runs it (bench/tpcc of github.com/NYU-NEWS/janus, at commit 3c1b60cd, which Tiga's
+// artifact pins). A transaction consists of pieces. Its client dispatches a piece once it has all inputs of that piece, so
+// that the pieces form rounds:
+//
+//	New-Order     all pieces, because the inserts get the order's number at their shard
+//	Payment       WAREHOUSE, DISTRICT and CUSTOMER; then HISTORY, which needs the names of the first two
+//	Order-Status  CUSTOMER and ORDER; then the order's lines
+//	Delivery      NEW-ORDER; then ORDER and its lines; then CUSTOMER
+//	Stock-Level   DISTRICT; then the lines; then their STOCK
+//
+// The search for a customer by last name adds a first round, in which Payment already updates its district.
+//
+// The testbed differs from the specification in these ways:
 //
 //   - Locks and versions belong to columns.
 //   - A client keeps one district.
-//   - The pieces of a transaction can be sent together, because a piece depends only on pieces of its own shard. Only
-//     Stock-Level needs three rounds.
 //   - ITEM is sharded by item, and HISTORY by a random key. Most transactions therefore span shards.
 //   - New-Order has 6 to 15 distinct items, which are drawn uniformly, and never rolls back.
 //   - Payment reads its warehouse, but does not update it.
-//   - The search for a customer by last name is not under concurrency control.
 //   - Delivery serves one district, and deletes nothing. It takes the warehouse's number for the order's, so it always
 //     delivers the same order.
 //   - Order-Status finds the customer's initial order, because New-Order does not update that index.
@@ -35,7 +43,10 @@ const (
 // initial orders instead of the latest ones. Their items have the same distribution, and both transactions still access
 // D_NEXT_O_ID.
 //
-// No access then depends on a value that was read. An updated row is reduced to a counter, and an inserted one holds the key of
+// Two more departures concern conflicts. The testbed's 2PL and Janus ignore the reads of Order-Status and Stock-Level, which
+// are therefore not serializable there. Its OCC and TAPIR lock whole rows while a transaction is prepared.
+//
+// No access depends on a value that was read. An updated row is reduced to a counter, and an inserted one holds the key of
 // a counter that its transaction increments; see janusTPCC.consistent.
 type janusTPCC struct{ *tpcc }
 
@@ -72,13 +83,11 @@ func (w *janusTPCC) Scans() bool { return false }
 func (w *janusTPCC) Drifts(bool) bool { return false }
 
 func (w *janusTPCC) run(tx *Tx) error {
-	ops := tx.ops
-	if tx.Class() == classStockLevel { // the district, then the lines, then their stock
-		tx.Do(ops[0])
-		tx.Do(ops[1 : 1+janusStockLevelLines]...)
-		ops = ops[1+janusStockLevelLines:]
+	start := 0
+	for _, end := range tx.roundEnds {
+		tx.Do(tx.ops[start:end]...)
+		start = end
 	}
-	tx.Do(ops...)
 	return nil
 }
 
@@ -89,11 +98,12 @@ type janusRequest struct {
 	home, district int64
 	number         int64 // no other request and no initial row has it
 	ops            []txnproto.Op
+	roundEnds      []int
 }
 
 // operations is FuncWorkload.plan.
 func (w *janusTPCC) operations(tx *Tx, ops []txnproto.Op) []txnproto.Op {
-	r := janusRequest{w: w, s: tx.Rand(), home: w.warehouseOf(tx), number: w.numberOf(tx), ops: ops}
+	r := janusRequest{w: w, s: tx.Rand(), home: w.warehouseOf(tx), number: w.numberOf(tx), ops: ops, roundEnds: tx.roundEnds[:0]}
 	_, nth := w.terminal(tx.Client())
 	r.district = nth%tpccDistricts + 1
 	if w.terminals.shared { // the generator stands for the clients of all districts
@@ -113,8 +123,13 @@ func (w *janusTPCC) operations(tx *Tx, ops []txnproto.Op) []txnproto.Op {
 	default:
 		panic("workloads: unknown TPC-C transaction")
 	}
+	r.endRound()
+	tx.roundEnds = r.roundEnds
 	return r.ops
 }
+
+// endRound makes the following operations wait for the results of those so far.
+func (r *janusRequest) endRound() { r.roundEnds = append(r.roundEnds, len(r.ops)) }
 
 // key returns a key of the request's district.
 func (r *janusRequest) key(t tpccTable, rest int64) txnproto.Key {
@@ -168,42 +183,52 @@ func (r *janusRequest) payment() {
 		district = between(r.s, 1, tpccDistricts)
 	}
 	ytd := r.key(groupDistrictYTD, 0)
-	r.read(tpccKey(r.home, groupWarehouseInfo, 0, 0))
 	r.increment(ytd)
-	r.increment(tpccKey(warehouse, tableCustomer, district, r.customer()))
+	customer := r.findCustomer(warehouse, district)
+	r.read(tpccKey(r.home, groupWarehouseInfo, 0, 0)) // The testbed lists the customer's number among this piece's inputs.
+	r.increment(tpccKey(warehouse, tableCustomer, district, customer))
+	r.endRound()
 	r.insert(tpccKey(between(r.s, 0, r.w.warehouses-1), tableHistory, r.district, r.number), ytd)
 }
 
-// customer draws a customer, who is known by last name in 60 of 100 cases.
-func (r *janusRequest) customer() int64 {
-	if between(r.s, 1, 100) <= 60 {
-		return r.w.population.middleNamesake(lastNamesRun.draw(r.s))
+// findCustomer draws a customer. In 60 of 100 cases it is known by last name, and a read of that index ends the round.
+func (r *janusRequest) findCustomer(warehouse, district int64) int64 {
+	if between(r.s, 1, 100) > 60 {
+		return 1 + janusCustomerIDs.draw(r.s)
 	}
-	return 1 + janusCustomerIDs.draw(r.s)
+	last := lastNamesRun.draw(r.s)
+	customer := r.w.population.middleNamesake(last)
+	r.read(tpccKey(warehouse, indexLastName, district, nameOf(last, customer)))
+	r.endRound()
+	return customer
 }
 
 func (r *janusRequest) orderStatus() {
-	customer := r.customer()
+	customer := r.findCustomer(r.home, r.district)
 	order := firstOrder(customer)
 	r.read(r.key(tableCustomer, customer))
 	r.read(r.key(tableOrder, order))
+	r.endRound()
 	for line := range linesAtStart(r.home, r.district, order) {
 		r.read(r.key(tableOrderLine, lineOf(order, line+1)))
 	}
 }
 
 func (r *janusRequest) delivery() {
-	order, carrier := r.home%tpccOrders+1, txnproto.Value(between(r.s, 1, 10))
+	order := r.home%tpccOrders + 1
 	r.read(r.key(tableNewOrder, tpccDelivered+1))
-	r.add(txnproto.Write, r.key(tableOrder, order), carrier)
+	r.endRound()
+	r.increment(r.key(tableOrder, order))
 	for line := range linesAtStart(r.home, r.district, order) {
-		r.add(txnproto.Write, r.key(tableOrderLine, lineOf(order, line+1)), carrier)
+		r.increment(r.key(tableOrderLine, lineOf(order, line+1)))
 	}
+	r.endRound()
 	r.increment(r.key(tableCustomer, firstCustomer(order)))
 }
 
 func (r *janusRequest) stockLevel() {
 	r.read(r.key(tableDistrict, 0))
+	r.endRound()
 	first := len(r.ops)
 	// The initially undelivered orders stand for the latest ones. The first of them leaves enough lines to read.
 	k := r.key(tableOrderLine, lineOf(between(r.s, tpccDelivered+1, tpccOrders-janusStockLevelLines), 0))
@@ -211,6 +236,7 @@ func (r *janusRequest) stockLevel() {
 		k, _ = r.w.From(k + 1)
 		r.read(k)
 	}
+	r.endRound()
 	for _, line := range r.ops[first:] {
 		if stock := tpccKey(r.home, tableStock, 0, initialItem(line.Key)); !r.has(stock) {
 			r.read(stock)

@@ -14,19 +14,18 @@ func newTestJanus(t *testing.T, transactions string) *janusTPCC {
 	return mustNew(t, "tpcc", map[string]string{"variant": variantJanus, "warehouses": "3", "transactions": transactions}, 60).(*janusTPCC)
 }
 
-// The expected tables are those of the pieces in src/bench/tpcc of Janus.
+// The expected tables are those of the pieces in bench/tpcc of Janus.
 func TestJanusTransactions(t *testing.T) {
 	const client, home, district = 40, 1, 4 // 40 % 3, and 40 / 3 % 10 counted from 1
 	for _, c := range []struct {
 		class         string
 		reads, writes []tpccTable
-		rounds        int
 	}{
-		{"new-order", []tpccTable{tableItem, groupWarehouseInfo, groupCustomerInfo}, []tpccTable{tableDistrict, tableStock, tableOrder, tableNewOrder, tableOrderLine}, 1},
-		{"payment", []tpccTable{groupWarehouseInfo}, []tpccTable{tableCustomer, tableHistory, groupDistrictYTD}, 1},
-		{"order-status", []tpccTable{tableCustomer, tableOrder, tableOrderLine}, nil, 1},
-		{"delivery", []tpccTable{tableNewOrder}, []tpccTable{tableCustomer, tableOrder, tableOrderLine}, 1},
-		{"stock-level", []tpccTable{tableDistrict, tableStock, tableOrderLine}, nil, 3},
+		{"new-order", []tpccTable{tableItem, groupWarehouseInfo, groupCustomerInfo}, []tpccTable{tableDistrict, tableStock, tableOrder, tableNewOrder, tableOrderLine}},
+		{"payment", []tpccTable{indexLastName, groupWarehouseInfo}, []tpccTable{tableCustomer, tableHistory, groupDistrictYTD}},
+		{"order-status", []tpccTable{tableCustomer, indexLastName, tableOrder, tableOrderLine}, nil},
+		{"delivery", []tpccTable{tableNewOrder}, []tpccTable{tableCustomer, tableOrder, tableOrderLine}},
+		{"stock-level", []tpccTable{tableDistrict, tableStock, tableOrderLine}, nil},
 	} {
 		w := newTestJanus(t, c.class+"=1")
 		g, d := w.Generator(1, "client", client), newDatabase(w)
@@ -43,7 +42,7 @@ func TestJanusTransactions(t *testing.T) {
 			for _, op := range ops {
 				warehouse, table, of, _ := splitTPCCKey(op.Key)
 				tables[op.Kind.Writes()][table] = true
-				mayBeRemote := table == tableItem || table == tableStock || table == tableHistory || table == tableCustomer && c.class == "payment"
+				mayBeRemote := table == tableItem || table == tableStock || table == tableHistory || (table == tableCustomer || table == indexLastName) && c.class == "payment"
 				if !mayBeRemote && (warehouse != home || of != 0 && of != district) {
 					t.Fatalf("%s leaves its district for %s", c.class, w.KeyName(op.Key))
 				}
@@ -51,12 +50,54 @@ func TestJanusTransactions(t *testing.T) {
 					t.Fatalf("%s: %v of %s, which exists: %t", c.class, op.Kind, w.KeyName(op.Key), d.Get(op.Key).Exists)
 				}
 			}
-			if steps := stepsOf(p, d); len(steps) != c.rounds {
-				t.Fatalf("%s has %d rounds, want %d", c.class, len(steps), c.rounds)
-			}
 		}
 		if reads, writes := slices.Sorted(maps.Keys(tables[false])), slices.Sorted(maps.Keys(tables[true])); !slices.Equal(reads, c.reads) || !slices.Equal(writes, c.writes) {
 			t.Errorf("%s reads tables %v and writes %v, want %v and %v", c.class, reads, writes, c.reads, c.writes)
+		}
+	}
+}
+
+// The expected rounds follow from the inputs that the testbed declares for each piece.
+func TestJanusRounds(t *testing.T) {
+	type rounds = [][]tpccTable
+	for class, want := range map[string][]rounds{
+		"new-order": {{{tableDistrict, tableStock, tableItem, tableOrder, tableNewOrder, tableOrderLine, groupWarehouseInfo, groupCustomerInfo}}},
+		"payment": {
+			{{tableCustomer, groupWarehouseInfo, groupDistrictYTD}, {tableHistory}},
+			{{indexLastName, groupDistrictYTD}, {tableCustomer, groupWarehouseInfo}, {tableHistory}},
+		},
+		"order-status": {
+			{{tableCustomer, tableOrder}, {tableOrderLine}},
+			{{indexLastName}, {tableCustomer, tableOrder}, {tableOrderLine}},
+		},
+		"delivery":    {{{tableNewOrder}, {tableOrder, tableOrderLine}, {tableCustomer}}},
+		"stock-level": {{{tableDistrict}, {tableOrderLine}, {tableStock}}},
+	} {
+		w := newTestJanus(t, class+"=1")
+		g, counts := w.Generator(1, "client", 0), make([]int, len(want))
+		var p txnproto.Program
+		for range 200 {
+			p = g.Next(p)
+			var got rounds
+			sizes := stepsOf(p, newDatabase(w))
+			ops := p.(txnproto.Declarer).Declare(nil)
+			for _, size := range sizes {
+				tables := map[tpccTable]bool{}
+				for _, op := range ops[:size] {
+					_, table, _, _ := splitTPCCKey(op.Key)
+					tables[table] = true
+				}
+				got = append(got, slices.Sorted(maps.Keys(tables)))
+				ops = ops[size:]
+			}
+			at := slices.IndexFunc(want, func(r rounds) bool { return slices.EqualFunc(r, got, slices.Equal) })
+			if at < 0 {
+				t.Fatalf("%s accesses the tables %v in its rounds, want one of %v", class, got, want)
+			}
+			counts[at]++
+		}
+		if len(want) == 2 && (counts[1] < 100 || counts[1] > 140) {
+			t.Errorf("%s searches by last name in %d of 200 requests, want about 120", class, counts[1])
 		}
 	}
 }

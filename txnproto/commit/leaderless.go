@@ -46,6 +46,9 @@ type Procedure struct {
 	// Ops is set if the program is txnproto.Separable. Execution.Run then needs only its own shard's rows, and
 	// its result has only that shard's writes.
 	Ops []txnproto.Op
+	// Rounds is set if the client must collect the inputs of the pieces before they can be ordered. It has the shards
+	// that each round asks, in order. A round needs the answers to the one before.
+	Rounds [][]txnproto.ShardID
 }
 
 // Footprint is what an interactive attempt has read and written at one shard.

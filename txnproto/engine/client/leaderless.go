@@ -7,6 +7,7 @@ import (
 	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/engine/clienthook"
 	"interleave/txnproto/engine/commitwire"
 	"interleave/txnproto/engine/wire"
 )
@@ -123,5 +124,23 @@ func (d *drivenCommit) Input() *commit.Input {
 	if program, ok := s.request.prog.(txnproto.Separable); ok {
 		p.Ops, _ = program.Pieces(nil)
 	}
+	if program, ok := s.request.prog.(clienthook.Dispatched); ok {
+		p.Rounds = s.shardsOfRounds(program)
+	}
 	return &commit.Input{Tx: s.tx, Seed: s.request.key(), Since: s.now(), Procedure: p}
+}
+
+// shardsOfRounds returns commit.Procedure.Rounds.
+func (s *session) shardsOfRounds(program clienthook.Dispatched) (rounds [][]txnproto.ShardID) {
+	ops, start := program.Declare(nil), 0
+	for _, end := range program.RoundEnds() {
+		var shards []txnproto.ShardID
+		for _, op := range ops[start:end] {
+			shards = append(shards, s.c.cluster.ShardOf(op.Key))
+		}
+		slices.Sort(shards)
+		rounds = append(rounds, slices.Compact(shards))
+		start = end
+	}
+	return rounds
 }

@@ -18,7 +18,10 @@ import (
 
 func expand(settings string) ([]spec.Run, error) {
 	s := spec.New()
-	for setting := range strings.FieldsSeq("distribution=uniform extend=none " + settings) {
+	if !strings.Contains(settings, "workload=") {
+		settings = "distribution=uniform " + settings
+	}
+	for setting := range strings.FieldsSeq("extend=none " + settings) {
 		name, value, _ := strings.Cut(setting, "=")
 		if err := s.Set(name, value); err != nil {
 			return nil, err
@@ -132,6 +135,21 @@ func TestLatencyOfEachPath(t *testing.T) {
 			}
 		}
 	})
+}
+
+// All replicas are 100 ms from the client. Each round of the testbed's TPC-C takes that long, and so does a prepare of TAPIR.
+// Janus needs two more round trips, to agree and to execute.
+func TestRoundsOfJanusTPCC(t *testing.T) {
+	const settings = "network=rtt:a=0.2/1/1/100;b=1/0.2/1/100;c=1/1/0.2/100;far=100/100/100/0.2 client-zones=far nodes=3 replicas=3 shards=2 " +
+		"workload=tpcc workload-param=variant=janus workload-param=warehouses=2 pipeline=true clients=1 think=1s requests=40 warmup=0s "
+	for class, rounds := range map[string]float64{"new-order": 1, "payment": 2.6, "order-status": 2.6, "delivery": 3, "stock-level": 3} {
+		for protocol, commit := range map[string]float64{"tapir": 1, "janus": 2} {
+			r := run(t, settings+fmt.Sprintf("protocol=%s workload-param=transactions=%s=1", protocol, class))
+			if got := float64(r.Latency.MeanNS) / 100e6; math.Abs(got-rounds-commit) > 0.2 {
+				t.Errorf("%s, %s: %.2f round trips, want %.1f", protocol, class, got, rounds+commit)
+			}
+		}
+	}
 }
 
 // Each round has a request and an answer at every replica. TAPIR has four on either path, and Janus two or three.

@@ -25,10 +25,35 @@ type coordinator struct {
 func (c *coordinator) replicas() int { return c.a.Setting().Geography.Regions }
 
 func (c *coordinator) Start(a commit.Attempt) {
-	pieces := split(a.Input())
-	c.a, c.txn, c.deps, c.fast, c.pending = a, pieces[0].txn, nil, !quorum.SkipsFastPath(a), len(pieces)
+	input := a.Input()
+	pieces := split(input)
+	c.a, c.txn, c.deps, c.fast = a, pieces[0].txn, nil, !quorum.SkipsFastPath(a)
+	c.dispatch(input.Procedure.Rounds, pieces)
+}
+
+// dispatch runs the remaining rounds that collect the inputs of the pieces, and then has the pieces ordered.
+func (c *coordinator) dispatch(rounds [][]txnproto.ShardID, pieces []*piece) {
+	if len(rounds) == 0 {
+		c.preAccept(pieces)
+		return
+	}
+	// The slower replicas still answer the previous round. Caller tells the answers apart by their timestamp.
+	m := commit.Message{Kind: dispatch, Tx: *c.a.Tx()}
+	m.Tx.TS = txnproto.Timestamp(len(rounds))
+	c.pending = len(rounds[0])
+	for _, shard := range rounds[0] {
+		c.Ask(c.a, shard, m, 1, func([]commit.Payload) {
+			if c.pending--; c.pending == 0 {
+				c.dispatch(rounds[1:], pieces)
+			}
+		})
+	}
+}
+
+func (c *coordinator) preAccept(pieces []*piece) {
+	c.pending = len(pieces)
 	for i, p := range pieces {
-		c.Ask(a, c.txn.shards[i], commit.Message{Kind: preAccept, Payload: p}, c.replicas(), c.onPreAccepted)
+		c.Ask(c.a, c.txn.shards[i], commit.Message{Kind: preAccept, Payload: p}, c.replicas(), c.onPreAccepted)
 	}
 }
 

@@ -9,6 +9,9 @@
 //	accept ─► accepted           unless all replicas of each shard agree, a majority must record their union
 //	commit ─► result             each replica orders and executes it; the first result of each shard counts
 //
+// If the program has commit.Procedure.Rounds, the client first dispatches each round to its shards, as the authors' testbed does
+// to collect the inputs of the pieces.
+//
 // Any two majorities intersect, so of two conflicting transactions at least one depends on the other. All replicas get the
 // same dependencies, and derive the same order from them. Nothing aborts for a conflict.
 //
@@ -24,6 +27,8 @@
 //     implementation collects garbage in epochs.
 //   - Unless its program is txnproto.Separable, each shard that writes gets the rows of all others, from their nearest
 //     replicas. The paper's pieces exchange only the values that they need.
+//   - A dispatch goes to all replicas, which only answer it, and the first answer counts. The testbed sends it to the nearest
+//     replica, which runs the pieces ahead.
 //   - If the network may fail, rows and inquiries go to all replicas instead of the nearest.
 package janus
 
@@ -50,9 +55,11 @@ const (
 	accepted
 	commitTxn
 	executed
-	inquire // between replicas, as are the following
+	inquire // between replicas, as are the next two
 	ancestors
 	rowsRead
+	dispatch
+	dispatched
 )
 
 var messages = []commit.MessageType{
@@ -65,6 +72,8 @@ var messages = []commit.MessageType{
 	{Name: "inquiry", CPU: true},
 	{Name: "ancestors", CPU: true},
 	{Name: "piece-input", CPU: true},
+	{Name: "dispatch"},
+	{Name: "dispatched"},
 }
 
 func init() {

@@ -55,6 +55,8 @@ func (r *replica) Receive(m *commit.Message) {
 		r.env.Execute(v.task.input, v.task)
 		r.graph.commit(v, m.Payload.(txnSet))
 		r.onCommitted(&m.Tx, v)
+	case dispatch:
+		r.env.Send(m.Reply(dispatched))
 	case inquire:
 		r.onInquiry(m)
 	case ancestors:
