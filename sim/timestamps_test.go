@@ -20,6 +20,19 @@ import (
 	"interleave/txnproto/schedule"
 )
 
+// Requests for one row reach it nearly in the order in which they began, so they hardly ever wound. Under timestamp=count, a
+// growing backlog takes new clients, whose first requests are older than all others.
+func TestCountedAgesLetNewClientsWound(t *testing.T) {
+	for timestamp, wounds := range map[string]bool{"request": false, "count": true} {
+		r := runWith(t, "protocol=2pl-woundwait", "param=queue=fifo", "param=timestamp="+timestamp, "keys=1", "ops=1", "update=1",
+			"shards=1", "network=1ms", "cpus=0", "rate=150", "clients=100", "warmup=0s", "requests=300", "extend=none")
+		mustBeOK(t, r)
+		if got := r.Aborts["wounded"] > 30; got != wounds {
+			t.Errorf("timestamp=%s: aborts %v in 300 requests, want over 30: %t", timestamp, r.Aborts, wounds)
+		}
+	}
+}
+
 // timestampProtocols returns the given protocols that use timestamps. The inOrder parameter says that the timestamp
 // source issues timestamps in real-time order, as the oracle does. If inOrder is false, the result also omits the
 // protocols that cannot take their timestamps from clocks.

@@ -95,6 +95,8 @@ type Protocol struct {
 	Versioning Versioning
 	// Draws says when transactions allocate timestamps.
 	Draws Draws
+	// AgeByCount makes Txn.FirstTS a [CountedAge], whatever the source of timestamps is.
+	AgeByCount bool
 	// ClockCommit lets a protocol with commit timestamps run on loosely synchronized clocks, as in
 	// Clock-SI. The snapshot is the client's clock reading, operations wait for their node's clock to
 	// reach it, and the commit timestamp is the maximum Host.PrepareTS of all branches.

@@ -70,3 +70,7 @@ func (v Versioning) KeepsOld() bool {
 		panic("txnproto: unknown versioning")
 	}
 }
+
+// CountedAge returns the age of a request whose first attempt is the nth of its client, from 1. The client's number breaks
+// ties. Such an age does not follow time: a client that has made few attempts wins over all requests of a busy one.
+func CountedAge(client ClientID, nth uint32) Timestamp { return Timestamp(nth)<<31 | Timestamp(client) }

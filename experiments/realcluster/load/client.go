@@ -129,6 +129,10 @@ func (c *Client) NextAttempt() bool {
 		return false
 	}
 	ts := c.loop.newTimestamp()
+	c.attempts++
+	if c.previous.FirstTS == 0 && c.loop.ageByCount {
+		c.previous.FirstTS = txnproto.CountedAge(c.ID, c.attempts)
+	}
 	// If the slice ends during this attempt, the next one repeats it with the same seniority.
 	c.previous.FirstTS = cmp.Or(c.previous.FirstTS, ts)
 	c.Tx = c.previous

@@ -98,6 +98,7 @@ func New(ctx context.Context, db *transport.Database, cfg Config, cluster Cluste
 		w.Pipeline()
 	}
 	loop := NewLoop(ctx, cfg, db.Workload, db.Plan.Seed, db.Plan.Clients, timers)
+	loop.ageByCount = db.Protocol.AgeByCount
 	l := &Load{Loop: loop, db: db, cluster: cluster, gaveUp: make(chan struct{})}
 	for _, c := range l.Clients {
 		l.sessions = append(l.sessions, &session{Load: l, Client: c})

@@ -30,6 +30,8 @@ type Loop struct {
 	running  sync.WaitGroup
 	stopped  chan struct{} // closed when the clients must stop, except to await the outcome of a commit
 
+	ageByCount bool // see txnproto.Protocol
+
 	mu        sync.Mutex // guards the remaining fields, Progress, the clients and the workload
 	arrivals  *arrivals  // nil in a closed loop
 	began     time.Time

@@ -41,6 +41,7 @@ type Progress struct {
 // position is how far a client has come.
 type position struct {
 	issued   uint64                // the number of its requests
+	attempts uint32                // the number of their attempts
 	request  *client.RequestRecord // nil between requests
 	previous txnproto.Info         // the last attempt of that request that has ended
 	wakeAt   event.Time            // the end of its think time or backoff

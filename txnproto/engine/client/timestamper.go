@@ -17,6 +17,7 @@ type timestamper struct {
 	s              *session
 	lastReading    event.Time       // the clock reading in the client's latest timestamp
 	waiter         timestampHandler // receives the timestamp that has been requested from the oracle
+	attempts       uint32           // that have got a timestamp, over all requests
 	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
 	// statement is the snapshot of the current statement, or 0 if there is none. It is used for programs that mark
 	// statement boundaries, such as SQL scripts (see txnproto.Conductor). In an attempt that makes follower reads,
@@ -61,6 +62,10 @@ func (t *timestamper) stampAttempt() bool {
 func (t *timestamper) assign(ts txnproto.Timestamp) {
 	tx := &t.s.tx
 	tx.TS = ts
+	t.attempts++
+	if tx.FirstTS == 0 && t.s.c.cfg.Protocol.AgeByCount {
+		tx.FirstTS = txnproto.CountedAge(t.s.id, t.attempts)
+	}
 	// FirstTS is normally set in the first attempt. A retry sets it if the first attempt aborted while waiting for
 	// the oracle.
 	if tx.FirstTS == 0 {

@@ -53,6 +53,33 @@ func TestOracleIsAskedAtBegin(t *testing.T) {
 	}
 }
 
+// Client 0 needs two attempts for each request, and client 1 only one. A retry keeps its age, but advances the count.
+func TestAgeByCount(t *testing.T) {
+	f := newFake(t, 1)
+	f.answer = func(m *wire.Message) bool {
+		if m.Tx.Client == 0 && m.Tx.Attempt == 1 {
+			return refuse(m, txnproto.Wounded)
+		}
+		grant(m)
+		return true
+	}
+	f.start(always(readKey(0), toCommit), Config{
+		Clients: 2, PerClient: 2, Retry: Retry{Policy: RetryFixed, Base: ms}, Protocol: &txnproto.Protocol{AgeByCount: true},
+	})
+	f.run(time.Second)
+	f.finish()
+	var got [2][]txnproto.Timestamp
+	for _, m := range f.sent {
+		if m.kind == wire.MsgOp {
+			got[m.tx.Client] = append(got[m.tx.Client], m.tx.FirstTS)
+		}
+	}
+	const one = 1 << 31
+	if want := [2][]txnproto.Timestamp{{one, one, 3 * one, 3 * one}, {one + 1, 2*one + 1}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the attempts of the two clients have the ages %v, want %v", got, want)
+	}
+}
+
 // TestOracleIsAskedPerStatement checks that the oracle is asked before each read and scan, but not before a
 // write.
 func TestOracleIsAskedPerStatement(t *testing.T) {

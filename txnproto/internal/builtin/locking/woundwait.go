@@ -17,10 +17,12 @@ func init() {
 			Help:  "order of a lock's waiters: age (oldest first; only holders are wounded) or fifo (a requester also wounds younger waiters ahead of it)",
 			Needs: []*txnproto.ParamNeed{param.Conflicts},
 		}, {
-			Name: "timestamp", Kind: txnproto.ParamChoice, Default: "request", Choices: []string{"request", "attempt"},
-			Help: "when a transaction gets its timestamp: request (retries keep it, as in the paper) or attempt (a retry is younger and can starve, as in Bamboo's testbed)",
+			Name: "timestamp", Kind: txnproto.ParamChoice, Default: "request", Choices: []string{"request", "attempt", "count"},
+			Help: "when a transaction gets its timestamp: request (retries keep it, as in the paper), attempt (a retry is younger and can starve, as in Bamboo's testbed) " +
+				"or count (like request, but each client counts its own attempts, so a little-used client wins, as in Janus's testbed)",
 		}},
 		Adapt: func(p *txnproto.Protocol, params txnproto.Params) {
+			p.AgeByCount = params.Choice("timestamp") == "count"
 			if params.Choice("timestamp") == "attempt" {
 				p.Draws |= txnproto.DrawsBegin
 			}
