@@ -5,6 +5,7 @@ import (
 	"context"
 	_ "embed"
 	"encoding/csv"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"interleave/sim"
@@ -34,8 +36,9 @@ const (
 )
 
 // tigaProtocols has the flags of the protocols that differ from their namesakes. The testbed's Paxos log is in memory.
+// Its wound-wait takes ages from each coordinator's own counter (deptran/tpl/ps.cc), and also wounds waiters (WoundDieALock).
 var tigaProtocols = map[string]string{
-	"2pl":   "2pl-woundwait --fsync 0s --log-writes async --rpcs-in-flight 0",
+	"2pl":   "2pl-woundwait --param queue=fifo --param timestamp=count --fsync 0s --log-writes async --rpcs-in-flight 0",
 	"occ":   "occ --fsync 0s --log-writes async --rpcs-in-flight 0",
 	"tapir": "tapir --param votes=unanimous",
 }
@@ -77,19 +80,63 @@ func runLeaderless() error {
 			&c.measured[tigaThroughput], &c.measured[tigaP50], &c.measured[tigaP90], &c.measured[tigaCommitRate]); err != nil {
 			return fmt.Errorf("tiga.csv: %v: %w", row, err)
 		}
-		if err := c.predict(); err != nil {
-			return fmt.Errorf("tiga.csv: %v: %w", row, err)
-		}
+	}
+	if err := predictAll(cells); err != nil {
+		return err
+	}
+	for i, c := range cells {
 		for _, x := range c.predicted {
 			rows[i+1] = append(rows[i+1], strconv.FormatFloat(x, 'f', 2, 64))
 		}
-		fmt.Println(rows[i+1])
 	}
 	table, err := csvText(rows)
 	if err != nil {
 		return err
 	}
 	return cmp.Or(os.WriteFile(leaderlessCellsFile, []byte(table), 0o666), leaderlessPart.write(leaderlessTable(cells)))
+}
+
+// predictAll simulates two cells at a time, the slowest first, and prints each as it ends. More would need too much memory.
+func predictAll(cells []tigaCell) error {
+	queue := make(chan *tigaCell, len(cells))
+	var order []*tigaCell
+	for i := range cells {
+		order = append(order, &cells[i])
+	}
+	slices.SortStableFunc(order, func(a, b *tigaCell) int { return cmp.Compare(b.effort(), a.effort()) })
+	for _, c := range order {
+		queue <- c
+	}
+	close(queue)
+	var workers sync.WaitGroup
+	var errs [2]error
+	for w := range errs {
+		workers.Go(func() {
+			for c := range queue {
+				name := fmt.Sprint(c.sweep, " ", c.protocol, " ", c.theta, " ", c.rate)
+				if err := c.predict(); err != nil {
+					errs[w] = errors.Join(errs[w], fmt.Errorf("%s: %w", name, err))
+					fmt.Printf("%s: %v\n", name, err)
+					continue
+				}
+				fmt.Printf("%s: measured %v, predicted %.2f\n", name, c.measured, c.predicted)
+			}
+		})
+	}
+	workers.Wait()
+	return errors.Join(errs[:]...)
+}
+
+// effort is roughly proportional to the time that the cell takes to simulate.
+func (c *tigaCell) effort() float64 {
+	effort := c.rate / tigaScale
+	if strings.HasPrefix(c.sweep, "tpcc") { // at full scale, with about ten times the operations
+		effort = 10 * c.rate
+	}
+	if c.protocol == "janus" || c.protocol == "tapir" { // at all replicas
+		effort *= 10
+	}
+	return effort
 }
 
 var tracedRequest = regexp.MustCompile(`^request .* attempts (\d+) .* begin (\d+) end (\d+)`)
@@ -166,16 +213,16 @@ func leaderlessTable(cells []tigaCell) string {
 	table := "| Cells | Count | Throughput: median error | Largest | p50: median error | p90: median error | Commit rate: largest error, pp |\n" +
 		"|---|--:|--:|--:|--:|--:|--:|"
 	for _, group := range []struct{ label, sweep, protocol string }{
-		{"**Held out: skew**", "skew", ""},
+		{"**Development: load**", "rate", ""},
+		{"**Development: skew**", "skew", ""},
 		{"`janus`", "skew", "janus"},
 		{"`tapir`", "skew", "tapir"},
-		{"**Development: load**", "rate", ""},
-		{"**Held out: TPC-C**", "tpcc", ""},
+		{"**Development: TPC-C**", "tpcc", ""},
 		{"`2pl-woundwait`", "tpcc", "2pl"},
 		{"`occ`", "tpcc", "occ"},
 		{"`janus`", "tpcc", "janus"},
 		{"`tapir`", "tpcc", "tapir"},
-		{"**Development: TPC-C**", "tpcc-light", ""},
+		{"**Development: TPC-C at the lowest load**", "tpcc-light", ""},
 	} {
 		var errs [tigaMetrics][]float64
 		for _, c := range cells {
