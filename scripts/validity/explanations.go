@@ -35,7 +35,7 @@ var (
 )
 
 // explanations are the reasons that the manual, the studies and the labs give for rankings.
-var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained, guidesExplained, starvationExplained}
+var explanations = []section{systemsExplained, geoExplained, protocolsExplained, studiesExplained, settingsExplained, guidesExplained, starvationExplained, leaderlessExplained}
 
 var systemsExplained = section{
 	title: "Systems across regions",
@@ -262,5 +262,16 @@ var starvationExplained = section{
 		explanation("Under `occ` with `--mpl 8`, long transactions abort more often without `--mpl-keep` because others enter during a backoff",
 			"there is no backoff (`--retry immediate`)", abortsOf("long"),
 			rivals(starvationGuide+shortAndLong+" --protocol occ --mpl 8", "", "--mpl-keep", "", "--retry immediate")),
+	},
+}
+
+var leaderlessExplained = section{
+	title: "Leaderless commit",
+	claims: []claim{
+		explanation("On saturated CPUs and a LAN, `occ` beats `tapir` because it replicates nothing for read-only transactions",
+			"every transaction writes", throughput,
+			rivals("--distribution uniform --keys 1000000 --shards 3 --nodes 9 --cpus 1 --clients 120 --write-path buffered --fsync 0s "+
+				"--replication quorum --warmup 50ms --requests 6000", "--protocol occ", "--protocol tapir",
+				"--workload retwis", "--classes add-user:5:ops=3,rmw=0.33,update=0.67;follow:15:ops=2,rmw=1;post-tweet:30:ops=5,rmw=0.6,update=0.4")),
 	},
 }
