@@ -103,10 +103,12 @@ func (r *run) checkHistory() {
 	}
 }
 
-// losesEqualUpdate recognizes the lost update in which both transactions compute the same value.
+// losesEqualUpdate recognizes the lost update in which both transactions compute the same value. The
+// second then writes no version of the row, so it appears only to have read an overwritten one.
 func (r *run) losesEqualUpdate(a *history.Anomaly) bool {
-	onOneRow := a.Kind == history.GSingle && len(a.Cycle) == 2 && a.Cycle[0].Key == a.Cycle[1].Key
-	return onOneRow && r.db.UpdatedWithoutChange(txnproto.Key(a.Cycle[0].Key))
+	return a.Kind == history.GSingle && len(a.Cycle) == 2 && slices.ContainsFunc(a.Cycle, func(e history.Edge) bool {
+		return e.Kind == history.RW && r.db.UpdatedWithoutChange(txnproto.Key(e.Key))
+	})
 }
 
 // txnName names a transaction after its session, with a number if the session has run several.

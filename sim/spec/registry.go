@@ -144,7 +144,7 @@ var protocolHints = map[string]message.Message{
 	"ru":         message.Text("innodb, which has read uncommitted as an isolation level"),
 	"mariadb":    message.Text("innodb"),
 	"mvcc":       message.Text("mvto, mv2pl, si or ssi, which all use MVCC"),
-	"mysql":      message.Sprintf("innodb, with %v", message.SettingValue("param", "innodb.innodb_snapshot_isolation=false")),
+	"mysql":      message.Sprintf("innodb, with %v", message.SettingValue("param", "innodb.server=mysql8")),
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -149,6 +149,10 @@ var releases = []release{{
 }, {
 	version:   "0.12.0",
 	protocols: "janus tapir",
+	defaults: []formerDefault{
+		{"innodb.innodb_snapshot_isolation", "true", nil},
+		{"sqlite.foreign_keys", "true", nil},
+	},
 }, {
 	version: "0.13.0",
 }}

@@ -53,7 +53,7 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 					t.Errorf("%s: no longer %s", release, line)
 				}
 			}
-			if noted := len(s.Notes()) > 0; noted != (semver.Compare(release, "0.12.0") < 0) { // No default has changed since.
+			if noted := len(s.Notes()) > 0; noted != DefaultsChangedSince(release) {
 				t.Errorf("%s: notes %q", release, s.Notes())
 			}
 		}
@@ -178,6 +178,19 @@ func TestVersionsAreReadByTheirNumbers(t *testing.T) {
 		s := New()
 		if err := s.Load("s.yaml", []byte("version: "+text)); err != nil || s.given.version() != want {
 			t.Errorf("%s: got %s and error %v, want %s", text, s.given.version(), err, want)
+		}
+	}
+}
+
+// A run with the former default keeps the identity under which it was stored.
+func TestServerDefaultsOfEarlierReleases(t *testing.T) {
+	for protocol, param := range map[string]string{"innodb": "innodb.innodb_snapshot_isolation", "sqlite": "sqlite.foreign_keys"} {
+		former, current := loaded(t, "version: 0.12.0\nprotocol: "+protocol), loaded(t, "protocol: "+protocol)
+		if former.Param[param] != "true" || current.Param[param] != "" {
+			t.Errorf("%s is %q in 0.12.0, and %q now", param, former.Param[param], current.Param[param])
+		}
+		if strings.Contains(former.Identity(), param) || !strings.Contains(current.Identity(), param+"=false") {
+			t.Errorf("the identity was %q, and is now %q", former.Identity(), current.Identity())
 		}
 	}
 }

@@ -30,6 +30,9 @@ func TestDumpsAsSchemas(t *testing.T) {
 		if want := []sql.Value{sql.IntValue(2), sql.TextValue("open"), sql.IntValue(99)}; len(a.Rows) != 1 || !slices.Equal(a.Rows[0], want) {
 			t.Errorf("%s: got %+v, want %v", protocol, a, want)
 		}
+		if protocol == "sqlite" {
+			s.Ask(&run.store, sql.Source{Text: "pragma foreign_keys = on"}, nil)
+		}
 		if _, a := s.Ask(&run.store, sql.Source{Text: "insert into loans (member_id) values (3)"}, nil); a.Err == nil {
 			t.Errorf("%s: the foreign key is not enforced", protocol)
 		}

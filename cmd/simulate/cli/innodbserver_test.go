@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -28,7 +29,7 @@ B: commit;
 func TestInnoDBResultsNameTheirServer(t *testing.T) {
 	const (
 		plain    = "create table purse (id int primary key, coins int); insert into purse values (1, 100);\n"
-		mariadb  = "MariaDB 10.11 (snapshot isolation); MySQL: --param server=mysql8"
+		mariadb  = "MariaDB 10.11; MySQL: --param server=mysql8"
 		selected = "MySQL 8.4, as the SQL has collation utf8mb4_0900_ai_ci; MariaDB: --param server=mariadb"
 		short    = " --protocol innodb --requests 20 --clients 2 --warmup 0 --replication quorum"
 	)
@@ -48,7 +49,7 @@ func TestInnoDBResultsNameTheirServer(t *testing.T) {
 	for line, want := range map[string][]string{
 		"schedule --file mysql.sql --protocol innodb":                        {"coins = 80 anomalies lost update", selected},
 		"schedule --file mysql.sql --protocol innodb --format json":          {`"server": "` + selected},
-		"schedule --file mysql.sql --protocol innodb --param server=mariadb": {"ERROR 1020", mariadb, "specific to MySQL"},
+		"schedule --file mysql.sql --protocol innodb --param server=mariadb": {"lost update", mariadb, "specific to MySQL"},
 		"schedule --file dump.sql --protocol innodb":                         {"lost update", "MySQL 9.6, as the SQL has a MySQL 9.6 dump header"},
 		"schedule --file plain.sql --protocol postgres,innodb --all-orders":  {mariadb},
 		"schedule r1(x) --protocol innodb":                                   {mariadb},
@@ -62,6 +63,23 @@ func TestInnoDBResultsNameTheirServer(t *testing.T) {
 			if !strings.Contains(strings.Join(strings.Fields(out), " "), text) {
 				t.Errorf("%s: want %q in\n%s%s", line, text, out, errs)
 			}
+		}
+	}
+}
+
+// Neither MariaDB 10.11 nor MySQL prevents the lost update of the SQL guide by default.
+func TestGuideLosesUpdatesUnderInnoDB(t *testing.T) {
+	t.Chdir("../../../examples")
+	for flags, want := range map[string]string{
+		"":                                       "invariant violated",
+		"--param server=mysql8":                  "invariant violated",
+		"--fixes":                                "anomalies lost update .* baseline no ",
+		"--param innodb_snapshot_isolation=true": "checks passed",
+	} {
+		args := strings.Fields("run --sql transfer.sql --schema bank.sql --protocol innodb --requests 20 --clients 4 --warmup 0 " + flags)
+		out, errs, _ := command(sim.Run, "", append(args, "--invariant", "select sum(balance) = 10000 from accounts")...)
+		if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(out), " ")) {
+			t.Errorf("%q: want %q in\n%s%s", flags, want, out, errs)
 		}
 	}
 }

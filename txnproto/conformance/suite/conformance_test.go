@@ -50,6 +50,7 @@ func eachVariant(t *testing.T, test func(t *testing.T, p *txnproto.Protocol)) {
 		{"bamboo", "timestamp", "conflict"},
 		{"calvin", "locks", "exclusive"},
 		{"calvin", "locks", "shard"},
+		{"innodb", "innodb_snapshot_isolation", "true"},
 		{"sqlite", "journal_mode", "wal"},
 		{"sqlite", "transaction", "immediate"},
 		{"sqlite", "busy_timeout", "100ms"},
@@ -108,8 +109,9 @@ func TestEveryProtocolConforms(t *testing.T) { eachVariant(t, conforms) }
 func TestWholeSuitePasses(t *testing.T) {
 	t.Run("2pl", func(t *testing.T) { Hold(t, txnproto.MustProtocol("2pl"), quickEffort) })
 	// Its read skew takes a write that sees more than the reads before it: no textbook's programs.
-	t.Run("innodb of MySQL", func(t *testing.T) {
-		Hold(t, With(txnproto.MustProtocol("innodb"), "innodb_snapshot_isolation", "false"), quickEffort)
+	t.Run("innodb", func(t *testing.T) { Hold(t, txnproto.MustProtocol("innodb"), quickEffort) })
+	t.Run("innodb with snapshot isolation", func(t *testing.T) {
+		Hold(t, With(txnproto.MustProtocol("innodb"), "innodb_snapshot_isolation", "true", "write skew", "phantom"), quickEffort)
 	})
 }
 

@@ -1,6 +1,6 @@
 // Package innodbserver decides which server the protocol innodb models, and names it in results.
 //
-// The default is MariaDB. SQL that is specific to MySQL selects MySQL, unless a parameter has chosen the server.
+// The default is MariaDB. SQL that is specific to MySQL selects MySQL, unless the parameter server is given.
 // If the SQL is specific to one server but the other is modelled, the result gets a caveat.
 package innodbserver
 
@@ -55,9 +55,9 @@ func (e *Evidence) add(m mark) {
 }
 
 // Select returns params with the server set to the one that the SQL was written for. It changes nothing if the
-// user has set the server, or has set innodb_snapshot_isolation, which only MariaDB has.
+// user has set the server.
 func (e *Evidence) Select(p *txnproto.Protocol, params txnproto.Params) txnproto.Params {
-	if !isInnoDB(p) || params.Given(serverParam) || params.Given(snapshotParam) || e.mysql.strength <= e.mariadb.strength {
+	if !isInnoDB(p) || params.Given(serverParam) || e.mysql.strength <= e.mariadb.strength {
 		return params
 	}
 	return params.With(serverParam, e.mysql.server)
@@ -81,6 +81,9 @@ func (e *Evidence) Describe(p *txnproto.Protocol, params txnproto.Params) messag
 	}
 	if !params.Given(serverParam) && e.mysql.name != "" {
 		name += ", as the SQL has " + e.mysql.name
+		if params.Bool(snapshotParam) {
+			name += ", and so without " + snapshotParam
+		}
 	}
 	return message.Sprintf("%s; MariaDB: %v", name, message.SettingValue("param", serverParam+"="+mariadb))
 }

@@ -87,7 +87,7 @@ func TestSelect(t *testing.T) {
 		{forShare, "", "", mysql8, ""},
 		{forShare, serverParam, mariadb, mariadb, "FOR SHARE, which is specific to MySQL"},
 		{forShare, serverParam, mysql9, mysql9, ""},
-		{forShare, snapshotParam, "true", mariadb, "FOR SHARE"},
+		{forShare, snapshotParam, "true", mysql8, ""},
 		{returning, serverParam, mysql8, mysql8, "RETURNING, which is specific to MariaDB"},
 		{forShare + returning, "", "", mariadb, "FOR SHARE"},
 		{table + returning, "", "", mysql8, "RETURNING"},

@@ -76,7 +76,7 @@ param:
 #  foundationdb.spread-logs: "true"
 #  innodb.innodb_lock_wait_timeout: 50s
 #  innodb.innodb_rollback_on_timeout: "false"
-#  innodb.innodb_snapshot_isolation: "true"
+#  innodb.innodb_snapshot_isolation: "false"
 #  innodb.purge-delay: 500us
 #  innodb.server: mariadb
 #  innodb.transaction_isolation: repeatable-read
@@ -130,6 +130,7 @@ param:
 #  spanner.read-for-update: shared
 #  sqlite.busy-sleep: 1ms
 #  sqlite.busy_timeout: "0s"
+#  sqlite.foreign_keys: "false"
 #  sqlite.journal_mode: delete
 #  sqlite.transaction: deferred
 #  ssi.conflict: first-updater

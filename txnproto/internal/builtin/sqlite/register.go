@@ -34,6 +34,11 @@ func init() {
 				Help: "how long to retry a busy lock before the statement fails",
 			},
 			{
+				Name: "foreign_keys", Kind: txnproto.ParamBool, Default: "false",
+				Help:  "SQL only: enforce foreign keys and run their actions; PRAGMA foreign_keys overrides it for a session",
+				Needs: []*txnproto.ParamNeed{param.Doing(param.SQL, "workload sql")},
+			},
+			{
 				Name: "transaction", Kind: txnproto.ParamChoice, Default: begins[0], Choices: begins,
 				Help: "default BEGIN mode of transactions that may write; deferred acquires locks at the first read and the first write",
 			},

@@ -21,6 +21,7 @@ type declarations struct {
 	Schema             string   // the first in the search_path of the schema file, or ""
 	Loading            bool     // a schema file is being loaded
 	ForeignKeysOff     bool     // foreign-key checks are turned off
+	ForeignKeysPragma  bool     // the schema's last PRAGMA foreign_keys turned them on
 	PendingForeignKeys []func() // each function puts a postponed foreign key into effect
 	KeepZeros          bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
 }

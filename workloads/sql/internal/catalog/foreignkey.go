@@ -92,7 +92,7 @@ func (d *Catalog) OrphanError(f *ForeignKey, child txnproto.Key) *diag.Error {
 
 // SuspendForeignKeys stops the checks of all foreign keys, as a dump does before it loads its rows.
 func (d *Catalog) SuspendForeignKeys() {
-	d.Declared.ForeignKeysOff = true
+	d.Declared.ForeignKeysOff, d.Declared.ForeignKeysPragma = true, false
 	for _, t := range d.Tables {
 		for _, f := range t.ForeignKeys {
 			d.Declared.PendingForeignKeys = append(d.Declared.PendingForeignKeys, func() {

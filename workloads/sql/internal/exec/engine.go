@@ -93,6 +93,8 @@ type rowWriter interface {
 	SkipsUpdate(t *catalog.Table, assigned []int, old, row []value.Value) bool
 	// UpdateFlags returns the flags of a write that keeps the primary key.
 	UpdateFlags(t *catalog.Table, old, row []value.Value) txnproto.SQLFlags
+	// EnforcesForeignKeys is called for each write that concerns a foreign key, and reports whether to check or propagate it.
+	EnforcesForeignKeys() bool
 	// ScanChildren yields the rows on the access path of a foreign key's child table, without locking them.
 	ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool)
 	// SearchesReplacedParent reports whether a NO ACTION check always searches for another parent row that now has

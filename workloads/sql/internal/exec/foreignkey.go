@@ -81,9 +81,11 @@ func (fk *KeyEnforcer) afterParentChange(t *catalog.Table, old, row []value.Valu
 }
 
 func (fk *KeyEnforcer) schedule(e KeyEvent) {
-	if fk.run.Rules.ActsOnEachRow && e.Action() != catalog.NoAction {
+	switch {
+	case !fk.run.engine.EnforcesForeignKeys():
+	case fk.run.Rules.ActsOnEachRow && e.Action() != catalog.NoAction:
 		fk.enforce(e, false)
-	} else {
+	default:
 		fk.pending = append(fk.pending, e)
 	}
 }

@@ -90,6 +90,9 @@ func (g *Generic) ChecksBeforeLocking(m *plan.Write) bool {
 	return g.Run.Rules.WeakensKeyLocks && m.AssignsKey() && len(m.Table.ReferencedBy) > 0
 }
 
+// EnforcesForeignKeys returns true.
+func (*Generic) EnforcesForeignKeys() bool { return true }
+
 // ScanChildren reads the path in key order.
 func (g *Generic) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
 	g.Access.scanPath(p, g.Run.NewFrame(1, nil), 0, nil, 0, yield)

@@ -11,6 +11,7 @@ type sessionSettings struct {
 	DefaultLevel              txnproto.Level
 	Timeouts, sessionTimeouts Timeouts
 	Scans, SessionScans       ScanSettings
+	ForeignKeys               Toggle // SQLite's PRAGMA foreign_keys
 }
 
 // restore undoes SET on a rollback, if the dialect's settings are transactional.

@@ -263,7 +263,7 @@ func byteLength(e *Expr) func(*Frame, []value.Value) value.Value {
 		text := value.Convert(a[0], value.Text, "text").Text()
 		if f.hasEnv() && e.TextType() != value.BlobType && !e.Literal && utf8.RuneCountInString(text) < len(text) {
 			if e.Origin == nil || !strings.HasPrefix(e.Origin.Collation, "utf8") && !(e.Origin.Collation == "" && f.server().DefaultsToUTF8) {
-				f.Env.Caveat("length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in MariaDB 10.11")
+				f.Env.Caveat("length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in some builds of MariaDB 10.11")
 			}
 		}
 		return value.NewInt(int64(len(text)))

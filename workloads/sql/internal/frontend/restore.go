@@ -94,7 +94,8 @@ func (c *setupCompiler) restoreSetting(s *exec.Statement, v sqlgrammar.Setting) 
 			}
 		}
 	default:
-		c.db.Declared.ForeignKeysOff = false
+		c.db.Declared.ForeignKeysOff, c.db.Declared.ForeignKeysPragma = false, true
+		c.SchemaCaveat(diag.SQLite, "PRAGMA foreign_keys in the setup applies to all sessions here; SQLite needs it in each connection")
 	}
 	return true
 }

@@ -62,6 +62,14 @@ func (c *commandCompiler) set(s *exec.Statement, n *nodes.VariableSetStmt) {
 		s.Autocommit = &on
 	case "journal_mode":
 		c.journalMode(s, text)
+	case "foreign_keys":
+		c.RefuseOn(diag.Postgres|diag.InnoDB, name, "SET "+name)
+		to := c.toggle(n, name, text)
+		s.Command = func(x *exec.Executor) {
+			if !x.Run.Session.Open() { // SQLite ignores the pragma inside a transaction.
+				x.Run.Session.Settings.ForeignKeys = to
+			}
+		}
 	case "lock_timeout", "innodb_lock_wait_timeout":
 		c.setLockTimeout(s, n, name)
 	case "deadlock_timeout":
@@ -147,21 +155,25 @@ func (c *commandCompiler) journalMode(s *exec.Statement, text string) {
 	}
 }
 
+// toggle returns the value that n gives to a Boolean setting.
+func (c *commandCompiler) toggle(n *nodes.VariableSetStmt, name, text string) exec.Toggle {
+	switch strings.ToLower(text) {
+	case "on", "true", "yes", "1":
+		return exec.On
+	case "off", "false", "no", "0":
+		return exec.Off
+	}
+	if !resets(n) {
+		c.Fail(diag.InvalidParameter, name, "parameter %q requires a Boolean value, not %q", name, text)
+	}
+	return exec.Unset
+}
+
 // setPlanner compiles PostgreSQL's settings for scan methods. Bitmap and index-only scans are not modelled, so
 // their settings have no effect.
 func (c *commandCompiler) setPlanner(s *exec.Statement, n *nodes.VariableSetStmt, name, text string) {
 	c.RefuseOn(diag.InnoDB|diag.SQLite, name, "SET "+name)
-	var to exec.Toggle
-	switch strings.ToLower(text) {
-	case "on", "true", "yes", "1":
-		to = exec.On
-	case "off", "false", "no", "0":
-		to = exec.Off
-	default:
-		if n.Kind != nodes.VAR_SET_DEFAULT && n.Kind != nodes.VAR_RESET {
-			c.Fail(diag.InvalidParameter, name, "parameter %q requires a Boolean value, not %q", name, text)
-		}
-	}
+	to := c.toggle(n, name, text)
 	set := func(scans *exec.ScanSettings) {
 		switch name {
 		case "enable_indexscan":

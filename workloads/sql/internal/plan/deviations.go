@@ -94,9 +94,6 @@ func (c *WriteCompiler) CheckWrite(m *Write) {
 	for i, at := range m.Conflict.Columns {
 		c.build.CheckAssignment(&t.Columns[at].Attribute, m.Conflict.Values[i])
 	}
-	if len(t.ForeignKeys)+len(t.ReferencedBy) > 0 {
-		c.Caveat(diag.SQLite, "SQLite enforces foreign keys here, as after PRAGMA foreign_keys = on")
-	}
 }
 
 // checkBlobs refuses a hexadecimal literal for a numeric column, where MySQL reads it as a number.

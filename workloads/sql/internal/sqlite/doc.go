@@ -22,7 +22,7 @@
 // a page. A write does that even if it is undone later. An insert that fails on a duplicate key does not, nor does
 // an update that assigns unindexed columns their current values.
 //
-// A foreign key is checked after the statement. An update checks a key that it has not changed if the primary key
-// changes. The violation of a deferred key fails the commit, and leaves the transaction open. Any other error
-// undoes only its statement.
+// A foreign key is enforced only after PRAGMA foreign_keys = on, which has no effect inside a transaction. It is then
+// checked after the statement. An update checks a key that it has not changed if the primary key changes. The violation
+// of a deferred key fails the commit, and leaves the transaction open. Any other error undoes only its statement.
 package sqlite

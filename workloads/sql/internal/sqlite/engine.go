@@ -44,16 +44,28 @@ func (en *engine) RowInserted(t *catalog.Table, row []value.Value) {
 
 // SkipsUpdate reports whether the update leaves every page unmodified.
 func (en *engine) SkipsUpdate(t *catalog.Table, assigned []int, old, row []value.Value) bool {
-	return en.native && !rewritesPage(t, assigned, old, row)
+	return en.native && !en.rewritesPage(t, assigned, old, row)
 }
 
 // rewritesPage reports whether SQLite modifies a page for an update. It overwrites a row in place,
-// and skips identical bytes, unless the update assigns an indexed column or a foreign key.
-func rewritesPage(t *catalog.Table, assigned []int, old, row []value.Value) bool {
+// and skips identical bytes, unless the update assigns an indexed column or an enforced foreign key.
+func (en *engine) rewritesPage(t *catalog.Table, assigned []int, old, row []value.Value) bool {
 	assigns := func(columns []int) bool {
 		return slices.ContainsFunc(assigned, func(at int) bool { return slices.Contains(columns, at) })
 	}
 	return !slices.Equal(old, row) || assigns(t.Key.Columns) ||
 		slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return assigns(x.Columns) }) ||
-		slices.ContainsFunc(t.ForeignKeys, func(f *catalog.ForeignKey) bool { return assigns(f.Columns) })
+		slices.ContainsFunc(t.ForeignKeys, func(f *catalog.ForeignKey) bool { return assigns(f.Columns) }) && en.EnforcesForeignKeys()
+}
+
+// EnforcesForeignKeys follows the session's PRAGMA foreign_keys. Without one, the keys are enforced if the schema's
+// pragma or the protocol's parameter has turned them on.
+func (en *engine) EnforcesForeignKeys() bool {
+	if setting := en.Run.Session.Settings.ForeignKeys; setting != exec.Unset {
+		return setting == exec.On
+	}
+	hasParam := en.DB.ProtocolRules == &executionRules
+	on := en.DB.Declared.ForeignKeysPragma || hasParam && en.DB.Params.Bool("foreign_keys")
+	en.Run.CaveatIf(!on, "foreign keys are not enforced, as in SQLite without PRAGMA foreign_keys = on")
+	return on
 }

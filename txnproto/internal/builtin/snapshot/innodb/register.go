@@ -68,8 +68,8 @@ func init() {
 	mvcc.Register(txnproto.Protocol{
 		Name:        "innodb",
 		Draws:       txnproto.DrawsBegin | txnproto.DrawsStatement | txnproto.DrawsCommit,
-		Promise:     "snapshot",
-		Anomalies:   []string{"write skew", "phantom"},
+		Promise:     "read-committed",
+		Anomalies:   []string{"lost update", "write skew", "phantom"},
 		PromiseWith: func(p txnproto.Params) string { return guarantee(txnproto.DefaultLevel, p) },
 		Levels:      guarantee,
 		Help:        "InnoDB (MySQL, MariaDB): MVCC consistent reads and next-key locking, with per-transaction isolation levels",
@@ -91,8 +91,8 @@ func init() {
 				Needs: []*txnproto.ParamNeed{param.Doing(param.SQL, "workload sql")},
 			},
 			{
-				Name: snapshotParam, Kind: txnproto.ParamBool, Default: "true",
-				Help:  "roll back a transaction that locks a row modified since its snapshot, as MariaDB does since 11.6.2; always false for MySQL",
+				Name: snapshotParam, Kind: txnproto.ParamBool, Default: "false",
+				Help:  "roll back a transaction that locks a row modified since its snapshot, as MariaDB does by default since 11.6.2; MySQL lacks it",
 				Needs: []*txnproto.ParamNeed{param.Not(serverParam, "mysql"), param.Not(serverParam, "mysql8"), needsSnapshots, param.Conflicts},
 			},
 			{
