@@ -111,7 +111,10 @@
 //
 // Table and advisory locks:
 //
-//   - LOCK TABLE takes no snapshot. It conflicts with the table locks of queries, writes and foreign-key checks.
+//   - LOCK TABLE takes no snapshot. It conflicts with the table locks of queries, writes and foreign keys.
+//   - A foreign-key check takes ROW SHARE on the other table when it runs, which may be at the commit or at SET
+//     CONSTRAINTS. For an inserted null key or a replaced parent, it releases the lock at once. A referential action
+//     takes ROW EXCLUSIVE on the child table, even if that has no such row.
 //   - A statement's table lock costs one operation, and is taken only if some LOCK TABLE in the scripts could
 //     conflict with it.
 //   - A holder that requests another mode joins the queue ahead of the first waiter that it blocks. If that
@@ -182,7 +185,7 @@
 //
 // # Detection of the server
 //
-// Unless a parameter names the server, the SQL in the table below selects it. If there is evidence for both servers,
+// Unless the parameter server is given, the SQL in the table below selects it. If there is evidence for both servers,
 // a dump header takes precedence over a collation, and a collation over syntax. A tie selects MariaDB.
 //
 //	             MySQL 8.4                              MariaDB 10.11

@@ -15,6 +15,7 @@ type ForeignKey struct {
 	Columns            []int
 	Index              *Index // the unique index on the referenced columns
 	OnDelete, OnUpdate Action
+	Deferrable         bool
 	Deferred           bool // INITIALLY DEFERRED
 }
 

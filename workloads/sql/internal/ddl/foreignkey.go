@@ -66,5 +66,5 @@ func (c *Compiler) foreignKeyOptions(f *catalog.ForeignKey, k *nodes.Constraint)
 		c.Unsupported("set", "ON DELETE SET with a column list")
 	}
 	f.OnDelete, f.OnUpdate = cmp.Or(catalog.Action(k.FkDelaction), catalog.NoAction), cmp.Or(catalog.Action(k.FkUpdaction), catalog.NoAction)
-	f.Deferred = k.Initdeferred
+	f.Deferrable, f.Deferred = k.Deferrable || k.Initdeferred, k.Initdeferred
 }

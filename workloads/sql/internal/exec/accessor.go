@@ -20,6 +20,8 @@ type Accessor struct {
 	newest  bool        // reads see the latest committed versions instead of the snapshot
 	Scanned int64       // the number of rows that the latest range scan returned
 	op      txnproto.Op // the operation being sent; a local variable would escape to the heap
+
+	tableLocks map[*catalog.Table]txnproto.NamedLock // the strongest lock that the statement has taken on each table
 }
 
 // isInitial reports whether the statement runs directly on the initial rows.

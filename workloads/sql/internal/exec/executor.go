@@ -72,7 +72,8 @@ func (s *Session) runInTransaction(x *Executor, st *Statement, a *Answer) {
 		x.Access.Store.Savepoint(statementSavepoint)
 	}
 
-	if s.open && (!s.hasRun || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && st.Tag != LockTableTag && x.Run.engine.HasTransactionSnapshot() {
+	onlyLocks := st.Tag == LockTableTag || st.Tag == SetConstraintsTag
+	if s.open && (!s.hasRun || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && !onlyLocks && x.Run.engine.HasTransactionSnapshot() {
 		a.Err = x.Access.doAlone(txnproto.Op{Kind: txnproto.Read}) // any query takes the snapshot, even one that reads no table
 	}
 	if a.Err == nil {
@@ -85,7 +86,7 @@ func (s *Session) runInTransaction(x *Executor, st *Statement, a *Answer) {
 		a.Err = x.Access.lockToCommit()
 	}
 	if st.Verb == Works {
-		s.onlyLocked = st.Tag == LockTableTag && (s.onlyLocked || !s.hasRun)
+		s.onlyLocked = onlyLocks && (s.onlyLocked || !s.hasRun)
 		s.hasRun = true
 	}
 	if a.Err != nil {

@@ -1,6 +1,7 @@
 package exec
 
 import (
+	"maps"
 	"slices"
 
 	"interleave/txnproto"
@@ -50,11 +51,20 @@ func (e *KeyEvent) Action() catalog.Action {
 	}
 }
 
-// checkParents schedules the foreign-key checks for a child row that was written. It checks all foreign keys
+// checkParents schedules the foreign-key checks for a child row that was updated. It checks all foreign keys
 // if old is nil, and otherwise those that changed.
 func (fk *KeyEnforcer) checkParents(t *catalog.Table, key txnproto.Key, old, row []value.Value) {
 	for _, f := range t.ForeignKeys {
 		if !f.HasNull(row) && (old == nil || value.ColumnsDiffer(old, row, f.Columns)) {
+			fk.schedule(KeyEvent{ForeignKey: f, Row: row, key: key})
+		}
+	}
+}
+
+// afterInsert schedules the checks of a new row. A null key needs no parent, but PostgreSQL still opens the parent table.
+func (fk *KeyEnforcer) afterInsert(t *catalog.Table, key txnproto.Key, row []value.Value) {
+	for _, f := range t.ForeignKeys {
+		if !f.HasNull(row) || fk.access.needsTableLock(f.Parent, txnproto.RowShare) {
 			fk.schedule(KeyEvent{ForeignKey: f, Row: row, key: key})
 		}
 	}
@@ -95,7 +105,7 @@ func (fk *KeyEnforcer) schedule(e KeyEvent) {
 func (fk *KeyEnforcer) enforcePending() {
 	var deferred []KeyEvent
 	for i := 0; i < len(fk.pending); i++ {
-		if e := fk.pending[i]; e.Deferred && e.Action() == catalog.NoAction {
+		if e := fk.pending[i]; fk.run.Session.defers(e.ForeignKey) && e.Action() == catalog.NoAction {
 			deferred = append(deferred, e)
 		} else {
 			fk.enforce(e, fk.Cascaded || fk.run.Rules.ActsOnEachRow)
@@ -117,6 +127,26 @@ func (fk *KeyEnforcer) enforceDeferred(events []KeyEvent) (err *diag.Error) {
 	return nil
 }
 
+// SetConstraints defers the checks of some foreign keys for the rest of the transaction, or makes them immediate and
+// runs those that were deferred.
+func (fk *KeyEnforcer) SetConstraints(keys []*catalog.ForeignKey, deferred bool) {
+	s := fk.run.Session
+	modes := maps.Clone(s.Settings.deferredKeys) // Savepoints and copies of the session share the old map.
+	for _, f := range keys {
+		catalog.Put(&modes, f, deferred)
+	}
+	s.Settings.deferredKeys = modes
+	var later []KeyEvent
+	for _, e := range s.deferred {
+		if s.defers(e.ForeignKey) {
+			later = append(later, e)
+		} else {
+			fk.enforce(e, true)
+		}
+	}
+	s.deferred = later
+}
+
 // enforce checks or propagates one event. stale means that later writes may have superseded the event.
 func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
 	switch {
@@ -126,16 +156,27 @@ func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
 				return
 			}
 		}
+		if e.HasNull(e.Row) {
+			fk.access.openTable(e.Parent)
+			return
+		}
+		fk.access.LockTable(e.Parent, txnproto.RowShare) // PostgreSQL checks a key with SELECT FOR KEY SHARE.
 		if target, ok := e.ParentKey(e.Row); !ok || !fk.lockParent(e.ForeignKey, target) {
 			panic(e.MissingParentError(diag.ForeignKeyViolation))
 		}
 	case e.Action().Writes():
+		fk.access.LockTable(e.Child, txnproto.RowExclusive) // even if there are no children
 		fk.propagate(e)
 		if e.Action() == catalog.SetDefault && !fk.parentReplaced(e) { // the default may be the removed key
 			fk.requireNoChildren(e)
 		}
-	case e.Action() == catalog.NoAction && (stale || e.Row != nil || fk.run.engine.SearchesReplacedParent()) && fk.parentReplaced(e):
 	default:
+		fk.access.openTable(e.Child)
+		mayBeReplaced := stale || e.Row != nil || fk.run.engine.SearchesReplacedParent()
+		if e.Action() == catalog.NoAction && mayBeReplaced && fk.parentReplaced(e) {
+			return
+		}
+		fk.access.LockTable(e.Child, txnproto.RowShare)
 		fk.requireNoChildren(e)
 	}
 }

@@ -91,7 +91,7 @@ func (w *Writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) bool
 	for range MaxUpsertTries {
 		key, inserted := w.run.engine.TryInsert(t, row, &m.Conflict)
 		if inserted {
-			w.keys.checkParents(t, key, nil, row)
+			w.keys.afterInsert(t, key, row)
 			w.noteUpsert(m, key)
 			w.run.engine.RowInserted(t, row)
 			// SQLite checks the foreign keys of a single-row insert before it modifies a page. Such an insert

@@ -46,6 +46,36 @@ func (n *namedLocks) Op(name string, mode txnproto.NamedLock) txnproto.Op {
 	return txnproto.Op{Kind: txnproto.LockShared, LockOnly: true, Named: mode, Key: n.key(name)}
 }
 
+// needsTableLock reports whether some LOCK TABLE could conflict with a lock that the statement does not hold yet.
+func (a *Accessor) needsTableLock(t *catalog.Table, mode txnproto.NamedLock) bool {
+	weakest, named := a.db.Locks.Weakest[t]
+	return named && mode >= weakest && mode > a.tableLocks[t] && a.run.Simulated && a.db.ProtocolRules.NamedLocks
+}
+
+// LockTable takes the table lock of a query, a write or a foreign-key check.
+func (a *Accessor) LockTable(t *catalog.Table, mode txnproto.NamedLock) {
+	if !a.needsTableLock(t, mode) {
+		return
+	}
+	catalog.Put(&a.tableLocks, t, mode)
+	op := a.db.Locks.Op("table "+t.Name, mode)
+	a.run.Session.Settings.Timeouts.Apply(&op)
+	if refused := a.Store.Try(op).Refused; refused != txnproto.NoReason {
+		panic(diag.AbortError(refused))
+	}
+}
+
+// openTable waits for a ROW SHARE lock and releases it at once. PostgreSQL does that in a foreign-key check that opens
+// a table, and then has no need to query it.
+func (a *Accessor) openTable(t *catalog.Table) {
+	if a.needsTableLock(t, txnproto.RowShare) {
+		a.Store.Savepoint(RowSavepoint)
+		a.LockTable(t, txnproto.RowShare)
+		a.Store.RollbackTo(RowSavepoint)
+		delete(a.tableLocks, t)
+	}
+}
+
 // TakesNamedLock reports whether the statement is LOCK TABLE or takes an advisory lock. Only the
 // protocol postgres runs these.
 func (s *Statement) TakesNamedLock() bool { return s.NamedLock != "" }
@@ -60,5 +90,8 @@ func (s *Statement) NamedLockRefusal(p *txnproto.Protocol, server Dialect) *diag
 	return nil
 }
 
-// LockTableTag is the command tag of LOCK TABLE.
-const LockTableTag = "LOCK TABLE"
+// The command tags of the statements that can take locks without taking a snapshot.
+const (
+	LockTableTag      = "LOCK TABLE"
+	SetConstraintsTag = "SET CONSTRAINTS"
+)

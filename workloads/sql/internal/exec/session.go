@@ -31,7 +31,7 @@ type Session struct {
 	open       bool // a transaction block is open
 	failed     bool // an error has aborted the transaction
 	hasRun     bool // the transaction has run a query, a write or LOCK TABLE
-	onlyLocked bool // the transaction has run only LOCK TABLE
+	onlyLocked bool // the transaction has run only LOCK TABLE or SET CONSTRAINTS
 	readOnly   bool
 
 	level          txnproto.Level // requested for this transaction
@@ -86,8 +86,8 @@ type txnState struct {
 
 type savepoint struct {
 	name     string
-	deferred int  // the length of Session.deferred when the savepoint was set
-	first    bool // the savepoint precedes the transaction's first query or write
+	deferred []KeyEvent // Session.deferred when the savepoint was set
+	first    bool       // the savepoint precedes the transaction's first query or write
 	settings sessionSettings
 }
 
@@ -301,7 +301,7 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 	if s.hasRun && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
 		a.Err = diag.Errorf(diag.ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
 		if s.onlyLocked {
-			a.Err = diag.Refusal(-1, "changing the isolation level after LOCK TABLE")
+			a.Err = diag.Refusal(-1, "changing the isolation level after LOCK TABLE or SET CONSTRAINTS")
 		}
 		return
 	}
@@ -354,7 +354,7 @@ func (s *Session) commit(x *Executor, a *Answer) {
 
 // endTransaction resets the state of the transaction.
 func (s *Session) endTransaction() {
-	s.deferred = nil
+	s.deferred, s.Settings.deferredKeys = nil, nil
 	s.Txn = txnState{}
 	s.Settings.Timeouts, s.Settings.Scans = s.Settings.sessionTimeouts, s.Settings.SessionScans
 	s.open, s.failed, s.hasRun, s.readOnly, s.level, s.savepoints = false, false, false, false, txnproto.DefaultLevel, nil
@@ -374,7 +374,7 @@ func (s *Session) savepoint(x *Executor, st *Statement, a *Answer) {
 	}
 	if st.Verb == Saves {
 		x.Access.Store.Savepoint(firstUserSavepoint + len(s.savepoints))
-		s.savepoints = append(s.savepoints[:len(s.savepoints):len(s.savepoints)], savepoint{st.Savepoint, len(s.deferred), !s.hasRun, s.Settings})
+		s.savepoints = append(s.savepoints[:len(s.savepoints):len(s.savepoints)], savepoint{st.Savepoint, slices.Clip(s.deferred), !s.hasRun, s.Settings})
 		return
 	}
 	at := len(s.savepoints) - 1
@@ -399,7 +399,7 @@ func (s *Session) savepoint(x *Executor, st *Statement, a *Answer) {
 	}
 	s.restore(s.savepoints[at].settings)
 	s.savepoints, s.failed = s.savepoints[:at+1], false
-	s.deferred = slices.Clip(s.deferred[:s.savepoints[at].deferred])
+	s.deferred = s.savepoints[at].deferred
 }
 
 // Lost is like Aborted, but for an interactive client, which must end its transaction block itself. In a dialect

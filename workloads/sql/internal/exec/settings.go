@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/txnproto"
+	"interleave/workloads/sql/internal/catalog"
 )
 
 // sessionSettings holds the settings that SET can change.
@@ -12,6 +13,16 @@ type sessionSettings struct {
 	Timeouts, sessionTimeouts Timeouts
 	Scans, SessionScans       ScanSettings
 	ForeignKeys               Toggle // SQLite's PRAGMA foreign_keys
+	// deferredKeys has the modes that SET CONSTRAINTS has chosen in this transaction.
+	deferredKeys map[*catalog.ForeignKey]bool
+}
+
+// defers reports whether the checks of a foreign key wait for the commit.
+func (s *Session) defers(f *catalog.ForeignKey) bool {
+	if deferred, ok := s.Settings.deferredKeys[f]; ok {
+		return deferred
+	}
+	return f.Deferred
 }
 
 // restore undoes SET on a rollback, if the dialect's settings are transactional.

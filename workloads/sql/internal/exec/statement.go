@@ -42,7 +42,7 @@ type Verb uint8
 
 // The verbs.
 const (
-	Works       Verb = iota // a query, a write or LOCK TABLE
+	Works       Verb = iota // a query, a write, LOCK TABLE or SET CONSTRAINTS
 	Begins                  // BEGIN, START TRANSACTION
 	Commits                 // COMMIT, END
 	RollsBack               // ROLLBACK

@@ -2,6 +2,7 @@ package frontend
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/pgplex/pgparser/nodes"
 
@@ -14,7 +15,7 @@ import (
 	"interleave/workloads/sql/sqltext"
 )
 
-// commandCompiler compiles transaction control, SET, LOCK TABLE and VACUUM.
+// commandCompiler compiles transaction control, SET, SET CONSTRAINTS, LOCK TABLE and VACUUM.
 type commandCompiler struct {
 	*diag.Reporter
 	db     *Database
@@ -113,6 +114,27 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 			}
 		}
 	}
+}
+
+// setConstraints compiles SET CONSTRAINTS. Only foreign keys can be deferrable here.
+func (c *commandCompiler) setConstraints(s *exec.Statement, n *nodes.ConstraintsSetStmt) {
+	c.RefuseOn(diag.InnoDB|diag.SQLite, "constraints", exec.SetConstraintsTag)
+	var keys []*catalog.ForeignKey
+	for _, t := range c.db.Tables {
+		keys = append(keys, t.ForeignKeys...)
+	}
+	var names []string // none for ALL
+	for _, item := range ast.Items(n.Constraints) {
+		name := item.(*nodes.RangeVar).Relname
+		known := slices.ContainsFunc(keys, func(f *catalog.ForeignKey) bool { return f.Name == name && f.Deferrable })
+		c.RefuseIf(!known, name, "SET CONSTRAINTS for "+name+", which is not a deferrable foreign key,")
+		names = append(names, name)
+	}
+	keys = slices.DeleteFunc(keys, func(f *catalog.ForeignKey) bool {
+		return !f.Deferrable || names != nil && !slices.Contains(names, f.Name)
+	})
+	s.Tag = exec.SetConstraintsTag
+	s.Command = func(x *exec.Executor) { x.Keys.SetConstraints(keys, n.Deferred) }
 }
 
 // vacuum compiles VACUUM and ANALYZE, which have no effect in the simulator.

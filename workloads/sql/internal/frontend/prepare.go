@@ -118,7 +118,7 @@ func (c *statementCompiler) commonStatement(s *exec.Statement, n nodes.Node) {
 	case *nodes.VariableSetStmt:
 		c.commands.set(s, n)
 	case *nodes.ConstraintsSetStmt:
-		c.Unsupported("constraints", "SET CONSTRAINTS")
+		c.commands.setConstraints(s, n)
 	case *nodes.LockStmt:
 		c.commands.lockTables(s, n)
 	default:

@@ -29,10 +29,10 @@ func (en *engine) HasTransactionSnapshot() bool {
 	return en.DB.Protocol.PromisedTo(en.Run.Session.Level(nil), en.DB.Params) != "read-committed"
 }
 
-// BeginStatement takes the statement's table locks, if any LOCK TABLE could conflict with them.
+// BeginStatement takes the locks of the tables that the statement names.
 func (en *engine) BeginStatement() {
-	if st := en.Run.Statement; en.DB.Locks.Weakest != nil && len(st.Tables) > 0 {
-		en.lockStatementTables(st)
+	for _, l := range en.Run.Statement.Tables {
+		en.Access.LockTable(l.Table, l.Mode)
 	}
 }
 
