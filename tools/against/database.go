@@ -74,7 +74,7 @@ func (s *system) open(ctx context.Context, db *sql.DB, given map[string]string) 
 	if err != nil {
 		return nil, err
 	}
-	for _, x := range slices.Concat(s.setup(given), s.planner) {
+	for _, x := range s.setup(given) {
 		if _, err := c.ExecContext(ctx, x); err != nil {
 			return nil, fmt.Errorf("%s: %w", x, err)
 		}

@@ -2,6 +2,11 @@
 // scripts/against starts the server; see docs/evidence/simulator.md. It is a separate module, so that
 // the simulator does not depend on the drivers.
 //
+// # Settings
+//
+// The server keeps its defaults, except for what -param sets on both sides and what a file's own statements set. Before
+// any comparison, its settings must equal the protocol's parameters, and the values that the model assumes.
+//
 // # Random schedules
 //
 // -schemas repeats these steps:
@@ -22,7 +27,7 @@
 // Scripts that the simulator refuses are counted separately, and lower the share of identical ones.
 //
 // At each step, the server executes the first remaining statement whose session is not blocked, and the simulator then
-// follows that order. The tables are never analyzed, so PostgreSQL rarely scans them even with -default-planner. To
+// follows that order. The tables are never analyzed, so PostgreSQL rarely scans them. To
 // compare sequential scans, use -param enable_indexscan=off.
 //
 // # Labs
@@ -51,7 +56,7 @@ type options struct {
 	system, source, shrinkDir string
 	params                    paramList
 	generate, schemas, seed   uint64
-	replay, defaultPlanner    bool
+	replay                    bool
 	files                     []string
 }
 
@@ -67,7 +72,6 @@ func main() {
 	flag.Uint64Var(&o.seed, "seed", 1, "seed of -generate and -schemas")
 	flag.BoolVar(&o.replay, "replay", false, "compare the files by the method of -schemas")
 	flag.StringVar(&o.shrinkDir, "shrink", "", "shrink each difference of -schemas or -replay to a file in `DIR`")
-	flag.BoolVar(&o.defaultPlanner, "default-planner", false, "leave PostgreSQL's sequential and bitmap scans enabled")
 	flag.Parse()
 	o.files = flag.Args()
 	passed, err := run(context.Background(), &o)

@@ -2,6 +2,8 @@ package main
 
 import (
 	"testing"
+
+	"interleave/txnproto"
 )
 
 // TestSQLite: random scripts give the same on SQLite, which needs no server, and here.
@@ -25,22 +27,27 @@ func TestSQLite(t *testing.T) {
 
 // TestDifferencesAreSeen: a protocol with other rules is caught.
 func TestDifferencesAreSeen(t *testing.T) {
-	s := systems["sqlite"]
-	other := *s
-	other.given = map[string]string{"busy_timeout": "1h"} // here only: there, nobody waits
-	other.setup = func(map[string]string) []string { return nil }
-	systems["sqlite"] = &other
-	defer func() { systems["sqlite"] = s }()
+	s := sqliteTarget(t, nil)
+	s.params = s.params.With("busy_timeout", "1h") // here only: there, nobody waits
 	var all []comparison
 	for i := range uint64(20) {
 		all = append(all, comparison{"random script", generate("sqlite", 1, i)})
 	}
-	marks, err := sqliteTarget(t, nil).compareAll(all, nil)
+	marks, err := s.compareAll(all, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if marks["!"] == 0 {
 		t.Error("one who waits an hour for a lock gives the same as one who does not wait")
+	}
+}
+
+func TestSettingsAreVerified(t *testing.T) {
+	s := sqliteTarget(t, paramList{"foreign_keys": "true", "busy_timeout": "2s"})
+	s.setup = func(map[string]string) []string { return nil } // The server keeps its defaults.
+	want := "busy_timeout is 0 on the server, but 2s in the simulator\nforeign_keys is 0 on the server, but true in the simulator"
+	if err := s.verifySettings(t.Context(), txnproto.MustProtocol("sqlite")); err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
 	}
 }
 

@@ -20,12 +20,12 @@ import (
 type system struct {
 	name, protocol, driver string
 	versionQuery           string
-	// given are parameters that hold unless others are asked for.
-	given map[string]string
-	// shortTimeouts are added to given for scripts whose order may require a lock wait to time out.
-	shortTimeouts map[string]string
-	// planner are statements that steer the server to the access paths that the simulator assumes.
-	planner []string
+	// show returns the query for the value of a setting.
+	show func(name string) string
+	// unit is that of the durations that the server shows as plain numbers.
+	unit time.Duration
+	// assumed are the settings for which the protocol has no parameter, with the values that it models.
+	assumed map[string]string
 	// texts are types that it has another name for.
 	texts *strings.Replacer
 	// setup is what each connection says first.
@@ -48,11 +48,19 @@ type system struct {
 var systems = map[string]*system{
 	"postgres": {
 		name: "postgres", texts: strings.NewReplacer(), protocol: "postgres", driver: "postgres", versionQuery: "show server_version",
-		setup: func(given map[string]string) []string { return settings("set %s = '%s'", given, 0) },
-		// At serializable, a sequential scan takes a predicate lock on the whole table. The cost
-		// penalty of a disabled but unavoidable scan would trigger JIT compilation.
-		planner: []string{"set enable_seqscan = off", "set enable_bitmapscan = off", "set jit = off"},
-		id:      "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
+		setup: func(given map[string]string) []string {
+			if given["enable_indexscan"] == "off" { // The parameter leaves only sequential scans.
+				given = merged(given, map[string]string{"enable_bitmapscan": "off"})
+			}
+			return settings("set %s = '%s'", given, 0)
+		},
+		show: func(name string) string { return "select setting from pg_settings where name = '" + name + "'" }, unit: time.Millisecond,
+		assumed: map[string]string{
+			"enable_seqscan": "on", "synchronous_commit": "on", "statement_timeout": "0", "idle_in_transaction_session_timeout": "0",
+			"default_transaction_deferrable": "off", "max_pred_locks_per_page": "2", "max_pred_locks_per_relation": "-2",
+			"max_pred_locks_per_transaction": "64", "random_page_cost": "4", "standard_conforming_strings": "on",
+		},
+		id: "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
 		waiters: postgresWaiters, reset: []string{"rollback", "discard all"},
 		code: func(err error) string {
 			if e := (*pq.Error)(nil); errors.As(err, &e) {
@@ -61,13 +69,14 @@ var systems = map[string]*system{
 			return err.Error()
 		},
 	},
-	"mariadb": innodb("mariadb", mariadbWaiters, true),
-	"mysql":   innodb("mysql", mysqlWaiters, false),
+	"mariadb": innodb("mariadb", mariadbWaiters, "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION"),
+	"mysql": innodb("mysql", mysqlWaiters,
+		"ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION"),
 	"sqlite": {
 		name: "sqlite", texts: strings.NewReplacer(), protocol: "sqlite", driver: "sqlite", versionQuery: "select sqlite_version()",
-		setup: func(given map[string]string) []string {
-			return append(settings("pragma %s = %s", given, time.Millisecond), "pragma foreign_keys = on")
-		},
+		setup: func(given map[string]string) []string { return settings("pragma %s = %s", given, time.Millisecond) },
+		show:  func(name string) string { return "pragma " + name }, unit: time.Millisecond,
+		assumed: map[string]string{"locking_mode": "normal", "read_uncommitted": "false", "recursive_triggers": "false"},
 		unknown: sqliteSyntax, again: "SQLITE_BUSY SQLITE_BUSY_SNAPSHOT",
 		code: func(err error) string {
 			if e := (*sqlite.Error)(nil); errors.As(err, &e) {
@@ -81,19 +90,32 @@ var systems = map[string]*system{
 	},
 }
 
-// innodb describes MariaDB or MySQL. MySQL lacks innodb_snapshot_isolation and behaves as if it were off.
-func innodb(name string, waiters func(context.Context, *sql.Conn) ([]int64, error), hasSnapshotIsolation bool) *system {
-	const snapshotIsolation = "innodb_snapshot_isolation"
+// innodb describes MariaDB or MySQL.
+func innodb(name string, waiters func(context.Context, *sql.Conn) ([]int64, error), sqlMode string) *system {
+	// MariaDB 10.11 has only the older name of transaction_isolation.
+	variables := strings.NewReplacer()
+	if name == "mariadb" {
+		variables = strings.NewReplacer("transaction_isolation", "tx_isolation")
+	}
 	return &system{
 		name: name, texts: strings.NewReplacer(" text ", " varchar(200) "), protocol: "innodb", driver: "mysql", versionQuery: "select version()",
-		given:         map[string]string{snapshotIsolation: strconv.FormatBool(hasSnapshotIsolation)},
-		shortTimeouts: map[string]string{"innodb_lock_wait_timeout": "2s"},
 		setup: func(given map[string]string) []string {
-			if !hasSnapshotIsolation && given[snapshotIsolation] == "false" {
-				given = maps.Clone(given)
-				delete(given, snapshotIsolation)
+			all := settings("set session %s = %s", given, time.Second)
+			for i := range all {
+				all[i] = variables.Replace(all[i])
 			}
-			return settings("set session %s = %s", given, time.Second)
+			return all
+		},
+		show: func(variable string) string {
+			if name == "mysql" && variable == "innodb_snapshot_isolation" {
+				return "select false" // MySQL lacks the variable, and behaves as if it were off.
+			}
+			return "select @@" + variables.Replace(variable)
+		},
+		unit: time.Second,
+		assumed: map[string]string{
+			"autocommit": "true", "foreign_key_checks": "true", "innodb_deadlock_detect": "true", "div_precision_increment": "4",
+			"explicit_defaults_for_timestamp": "true", "default_storage_engine": "InnoDB", "sql_mode": sqlMode,
 		},
 		id: "select connection_id()", waiters: waiters, every: 15 * time.Millisecond, unknown: "1064", again: "1020 1213",
 		code: func(err error) string {
@@ -113,6 +135,8 @@ func settings(format string, given map[string]string, unit time.Duration) []stri
 		value := given[name]
 		if d, err := time.ParseDuration(value); err == nil && unit > 0 {
 			value = strconv.FormatInt(int64(d/unit), 10)
+		} else if unit > 0 && strings.Contains(value, "-") { // such as read-committed
+			value = "'" + value + "'"
 		}
 		all = append(all, fmt.Sprintf(format, name, value))
 	}

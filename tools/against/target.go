@@ -3,10 +3,13 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"interleave/course/sessions"
 	"interleave/txnproto"
@@ -17,31 +20,21 @@ import (
 type target struct {
 	system
 	source  string
+	given   map[string]string // the parameters that are set on both sides
 	params  txnproto.Params
 	command string // that selects this configuration
 	version string
 }
 
-// connect checks that the system answers, and prints its version and settings.
+// connect checks that the system answers, prints its version, and verifies its settings.
 func connect(ctx context.Context, o *options) (*target, error) {
 	s, ok := systems[o.system]
 	if !ok {
 		return nil, fmt.Errorf("system %q: want postgres, mariadb, mysql or sqlite", o.system)
 	}
-	t := &target{system: *s, source: o.source, command: "scripts/against " + o.system}
-	if !o.surveys() {
-		t.given = merged(t.given, s.shortTimeouts)
-	}
-	t.given = merged(t.given, o.params)
+	t := &target{system: *s, source: o.source, given: o.params, command: "scripts/against " + o.system}
 	for _, name := range slices.Sorted(maps.Keys(o.params)) {
 		t.command += fmt.Sprintf(" -param '%s=%s'", name, o.params[name])
-	}
-	if t.given["enable_indexscan"] == "off" { // which leaves only sequential scans
-		t.planner = []string{"set enable_bitmapscan = off", "set jit = off"}
-	}
-	if o.defaultPlanner {
-		t.planner = nil
-		t.command += " -default-planner"
 	}
 	var err error
 	if t.version, err = t.serverVersion(ctx); err != nil {
@@ -51,9 +44,50 @@ func connect(ctx context.Context, o *options) (*target, error) {
 	if t.params, err = txnproto.NewParams(p.Name, p.Params, merged(t.given, modelOf(t.version))); err != nil {
 		return nil, err
 	}
-	list := func(all []string) string { return cmp.Or(strings.Join(all, "\n          "), "defaults") }
-	fmt.Printf("server    %s\nplanner   %s\nsettings  %s\n", t.version, list(t.planner), list(t.setup(t.given)))
-	return t, nil
+	fmt.Printf("server    %s\nsettings  %s\n", t.version, cmp.Or(strings.Join(t.setup(t.given), "\n          "), "defaults"))
+	return t, t.verifySettings(ctx, p)
+}
+
+// verifySettings returns an error for each setting of the server that differs from the simulator's.
+func (t *target) verifySettings(ctx context.Context, p *txnproto.Protocol) error {
+	db, done, err := t.database(t.source)
+	if err != nil {
+		return err
+	}
+	defer done()
+	c, err := t.open(ctx, db, t.given)
+	if err != nil {
+		return err
+	}
+	defer c.c.Close()
+	ours := maps.Clone(t.assumed)
+	for _, d := range p.Params {
+		// No server has a setting for an assumption, for the choice of the product or for SQLite's mode of BEGIN.
+		if !d.Assumption && d.Name != "server" && d.Name != "transaction" {
+			ours[d.Name] = cmp.Or(t.given[d.Name], d.Default)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(ours)) {
+		var theirs string
+		if failed := c.c.QueryRowContext(ctx, t.show(name)).Scan(&theirs); failed != nil {
+			return fmt.Errorf("%s: %w", t.show(name), failed)
+		}
+		if !strings.EqualFold(theirs, t.shown(ours[name])) {
+			err = errors.Join(err, fmt.Errorf("%s is %s on the server, but %s in the simulator", name, theirs, ours[name]))
+		}
+	}
+	if err == nil {
+		fmt.Printf("verified  %d settings equal the simulator's\n", len(ours))
+	}
+	return err
+}
+
+// shown returns a parameter's value as the server shows it.
+func (s *system) shown(value string) string {
+	if d, err := time.ParseDuration(value); err == nil {
+		return strconv.FormatInt(int64(d/s.unit), 10)
+	}
+	return cmp.Or(map[string]string{"false": "0", "true": "1"}[value], value)
 }
 
 func merged(usual, given map[string]string) map[string]string {
