@@ -114,7 +114,7 @@ func drawPlacement(random *rand.Rand) string {
 	return fmt.Sprintf("network=rtt:%s machines=%d shards=%d leaders=%s client-zones=%s protocol=%s %s",
 		strings.Join(rows, ";"), max(3, len(names)+random.IntN(2*len(names))), 1+random.IntN(8), pick("any", someZones()), pick("all", someZones()),
 		pick("2pl", "occ", "si", "mvto", "spanner", "cockroach", "tidb"),
-		pick("keys=10000000", "keys=10000000 ops=3", "keys=10000000 workload-param=txn-shards=1", "keys=10000000 workload-param=txn-shards=2",
+		pick("keys=10000000", "keys=10000000 ops=3", "keys=10000000 workload-param=txn-shards=1", "keys=10000000 workload-param=txn-shards="+pick("2", "4"),
 			"workload=bank keys=10000000", "workload=smallbank keys=10000000", "workload=tpcc workload-param=warehouses=12"))
 }
 

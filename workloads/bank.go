@@ -258,7 +258,7 @@ func (g *bankGenerator) Next(recycled txnproto.Program) txnproto.Program {
 		p = &bankProgram{}
 	}
 	p.gen, p.n, p.origin = g, g.next, g.origin
-	p.fresh, p.homeRow = 0, homeRow{}
+	p.fresh = 0
 	p.draw()
 	g.next++
 	return p
@@ -266,7 +266,7 @@ func (g *bankGenerator) Next(recycled txnproto.Program) txnproto.Program {
 
 // bankProgram is one transfer or audit.
 type bankProgram struct {
-	homeRow
+	homeRows
 	gen    *bankGenerator
 	origin origin
 	n      uint64
@@ -319,9 +319,11 @@ func (p *bankProgram) drawKeys() {
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if w.byShard.parts != nil {
 		p.keys = slices.Grow(p.keys[:0], n)[:n]
-		p.homeRow = w.byShard.draw(s, uint64(p.gen.client), p.origin, p.n, n, func(i int, in *part, row uint64) { p.keys[i] = in.row(row) })
+		w.byShard.draw(s, uint64(p.gen.client), p.origin, p.n, n, func(i int, in *part, row uint64) { p.keys[i] = in.row(row) })
+		p.homeRows = w.byShard.appendHome(p.homeRows[:0])
 		return
 	}
+	p.homeRows = nil
 	p.keys = p.keys[:0]
 	for range n {
 		k, err := w.draws.distinct.Next(w.chooser, s)

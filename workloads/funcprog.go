@@ -62,9 +62,11 @@ type FuncWorkload struct {
 	// plan is set by a built-in workload whose operations all follow from a request's arguments. It appends them to ops
 	// at the start of an attempt. Body finds them in Tx.ops, and the programs are txnproto.Declarers.
 	plan func(tx *Tx, ops []txnproto.Op) []txnproto.Op
-	// home is set by a built-in workload whose requests have a home shard. It may draw from Tx.Rand, as Body would.
-	home       func(tx *Tx) homeRow
-	ahead      Tx   // scratch: the argument of home
+	// home is set by a built-in workload whose requests have a home shard. It appends to rows, and may draw from
+	// Tx.Rand as Body would.
+	home       func(tx *Tx, rows homeRows) homeRows
+	ahead      Tx // scratch: the arguments of home
+	homeRows   homeRows
 	together   bool // see Pipeline
 	draws      draws
 	coroutines coroutinePool
@@ -192,14 +194,15 @@ type funcProgram struct {
 // Class implements txnproto.Program.
 func (p *funcProgram) Class() txnproto.ClassID { return p.class }
 
-// HomeRow implements clienthook.Homed.
-func (p *funcProgram) HomeRow() (txnproto.Key, bool) {
+// HomeRows implements clienthook.Homed.
+func (p *funcProgram) HomeRows() []txnproto.Key {
 	w := p.gen.w
 	if w.home == nil {
-		return 0, false
+		return nil
 	}
 	w.ahead = Tx{program: p, rand: *w.draws.keysOf(&p.gen.streams, p.n, 0)}
-	return w.home(&w.ahead).HomeRow()
+	w.homeRows = w.home(&w.ahead, w.homeRows[:0])
+	return w.homeRows
 }
 
 // Failed is for clienthook.EndedByError.

@@ -21,6 +21,7 @@ type shardChoice struct {
 	parts    []part // by shard; nil unless it is enabled
 	shards   []int  // scratch: the shard of each item
 	span     []int  // scratch: see drawSpan
+	home     int    // scratch: the result of assignByHome
 	distinct rng.Distinct
 }
 
@@ -130,23 +131,33 @@ func (c *shardChoice) setHomes(at *txnproto.Homes) (used bool, err error) {
 	return true, c.homes.locate(at)
 }
 
-// homeRow is a row of a request's home shard. Its zero value says that the request has none.
-type homeRow struct {
-	key   txnproto.Key
-	known bool
+// homeRows says where a request's rows are. It is empty if the request has no home shard.
+type homeRows []txnproto.Key
+
+// HomeRows implements clienthook.Homed for the programs that embed homeRows.
+func (h homeRows) HomeRows() []txnproto.Key { return h }
+
+// appendHome appends the homeRows of the request that draw has last drawn.
+func (c *shardChoice) appendHome(rows homeRows) homeRows {
+	switch {
+	case len(c.shards) == 0: // it scans all shards
+	case c.homes != nil:
+		rows = append(rows, c.parts[c.home].first)
+	default:
+		for i := range c.shards {
+			rows = append(rows, c.parts[c.span[i%len(c.span)]].first)
+		}
+	}
+	return rows
 }
 
-// HomeRow implements clienthook.Homed for the programs that embed a homeRow.
-func (h homeRow) HomeRow() (txnproto.Key, bool) { return h.key, h.known }
-
-// draw chooses distinct items for a client's n-th request, and returns its home.
-func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, items int, take func(i int, in *part, item uint64)) homeRow {
+// draw chooses distinct items for a client's n-th request.
+func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, items int, take func(i int, in *part, item uint64)) {
 	c.shards = slices.Grow(c.shards[:0], items)[:items]
-	var home int
 	if c.homes != nil {
-		home = c.assignByHome(s, txnproto.ClientID(client), n)
+		c.home = c.assignByHome(s, txnproto.ClientID(client), n)
 	} else {
-		home = c.assign(s, client, from, n)
+		c.assign(s, client, from, n)
 	}
 	const drawn = -1
 	for first, shard := range c.shards {
@@ -168,12 +179,10 @@ func (c *shardChoice) draw(s *rng.Stream, client uint64, from origin, n uint64, 
 			take(i, part, item)
 		}
 	}
-	return homeRow{c.parts[home].first, items > 0} // a request without items scans all shards
 }
 
-// assign gives each item a shard. The items take turns among the request's shards, starting with the client's own,
-// which it returns.
-func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64) int {
+// assign gives each item a shard. The items take turns among the request's shards, starting with the client's own.
+func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64) {
 	switch {
 	case from.known:
 		client = from.sender
@@ -184,7 +193,6 @@ func (c *shardChoice) assign(s *rng.Stream, client uint64, from origin, n uint64
 	for i := range c.shards {
 		c.shards[i] = span[i%len(span)]
 	}
-	return span[0]
 }
 
 // assignByHome gives each item a shard. The items alternate between the request's homes. With txn-shards they also

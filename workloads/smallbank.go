@@ -126,11 +126,12 @@ func customersOf(tx *Tx) int {
 }
 
 // homeOf is FuncWorkload.home.
-func (w *smallBank) homeOf(tx *Tx) homeRow {
+func (w *smallBank) homeOf(tx *Tx, rows homeRows) homeRows {
 	if w.byShard.parts == nil {
-		return homeRow{}
+		return rows
 	}
-	return w.byShard.draw(tx.Rand(), uint64(tx.Client()), tx.program.origin, tx.program.n, customersOf(tx), func(int, *part, uint64) {})
+	w.byShard.draw(tx.Rand(), uint64(tx.Client()), tx.program.origin, tx.program.n, customersOf(tx), func(int, *part, uint64) {})
+	return w.byShard.appendHome(rows)
 }
 
 // draw chooses a transaction's customer, the payee of an Amalgamate or a SendPayment, and an amount in cents.

@@ -74,6 +74,6 @@ func (w *tpcc) warehouseOf(tx *Tx) int64 {
 }
 
 // homeOf is FuncWorkload.home. A request's home is the warehouse at which it is entered.
-func (w *tpcc) homeOf(tx *Tx) homeRow {
-	return homeRow{tpccKey(w.siteOf(tx).warehouse, tableWarehouse, 0, 0), true}
+func (w *tpcc) homeOf(tx *Tx, rows homeRows) homeRows {
+	return append(rows, tpccKey(w.siteOf(tx).warehouse, tableWarehouse, 0, 0))
 }

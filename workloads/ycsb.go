@@ -359,7 +359,7 @@ type ycsbProgram struct {
 	class     txnproto.ClassID
 	pacer     pacer
 
-	homeRow
+	homeRows
 	gen      *ycsbGenerator
 	origin   origin
 	n        uint64
@@ -479,10 +479,11 @@ func (p *ycsbProgram) drawKeys() {
 	}
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if from.byShard.parts != nil {
-		p.homeRow = from.byShard.draw(s, p.gen.client, p.origin, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].key = in.row(row) })
+		from.byShard.draw(s, p.gen.client, p.origin, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].key = in.row(row) })
+		p.homeRows = from.byShard.appendHome(p.homeRows[:0])
 		return
 	}
-	p.homeRow = homeRow{}
+	p.homeRows = nil
 	for i := range p.ops {
 		op := &p.ops[i]
 		if op.kind == txnproto.Insert {

@@ -6,12 +6,9 @@ import "time"
 // service. Its lists have one zone for each machine, so a zone that is repeated has more weight.
 type Role struct {
 	Callers []int // each request comes from one of them, and its reply returns there
-	Callees []int // each request causes callsPerRequest round trips, each to one of them
+	Callees []int // each call goes to one of them
+	Calls   int   // the round trips that a request causes
 }
-
-// callsPerRequest is the least that a transaction needs, for one operation and the commit. A place that beats the
-// caller's own zone with so few calls also beats it with more.
-const callsPerRequest = 2
 
 // Nearest decides where a role goes. It returns the candidates at which a request spends the least time on the network,
 // in their order. The result overwrites candidates. REQUIRES: the role has a caller.
@@ -29,7 +26,7 @@ func Nearest[T any](candidates []T, zoneOf func(T) int, role Role, roundTrip fun
 	var least time.Duration
 	for _, c := range candidates {
 		zone := zoneOf(c)
-		cost := mean(zone, role.Callers) + callsPerRequest*mean(zone, role.Callees)
+		cost := mean(zone, role.Callers) + time.Duration(role.Calls)*mean(zone, role.Callees)
 		switch {
 		case len(best) == 0 || cost < least:
 			best, least = append(best[:0], c), cost

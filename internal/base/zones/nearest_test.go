@@ -19,8 +19,8 @@ func TestNearest(t *testing.T) {
 		"ties keep their order":     {[]int{3, 0, 1}, Role{Callers: []int{2}}, []int{3, 1}},
 		"the median of the callers": {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{0, 1, 4}}, []int{1}},
 		"weights":                   {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{0, 4, 4}}, []int{4}},
-		"callees count for more":    {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{0}, Callees: []int{4}}, []int{4}},
-		"between the callees":       {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{2}, Callees: []int{0, 4}}, []int{2}},
+		"callees count for more":    {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{0}, Callees: []int{4}, Calls: 2}, []int{4}},
+		"between the callees":       {[]int{0, 1, 2, 3, 4}, Role{Callers: []int{2}, Callees: []int{0, 4}, Calls: 2}, []int{2}},
 	} {
 		if got := Nearest(c.candidates, func(z int) int { return z }, c.role, onALine); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)

@@ -86,13 +86,13 @@ type Clients struct {
 	begins clienthook.BeginObserver // Config.Observer, if it is one
 
 	// Buffers shared by all sessions, each valid until its next use.
-	scratch       txnproto.Result
-	declared      []txnproto.Op
-	attemptRecord AttemptRecord
-	endedAttempt  policy.Ended
-	requestRecord RequestRecord
-	candidates    []txnproto.NodeID // scratch for Cluster.HostOf and Cluster.Nearest
-	commitRecord  CommitRecord
+	scratch                 txnproto.Result
+	declared                []txnproto.Op
+	attemptRecord           AttemptRecord
+	endedAttempt            policy.Ended
+	requestRecord           RequestRecord
+	candidates, homeLeaders []txnproto.NodeID // scratch for Cluster.HostOf and Cluster.Nearest
+	commitRecord            CommitRecord
 }
 
 // New returns the clients that run workload w. They are idle until Start is called.

@@ -30,9 +30,10 @@ type Cluster interface {
 	// FromClient sends m to m.Node and returns its arrival time, which a retransmission can postpone. If the
 	// node is down, or crashes before it replies, the cluster calls Clients.NodeDown.
 	FromClient(c txnproto.ClientID, m *wire.Message) event.Time
-	// HostOf returns the node that is to execute a request of client c under Config.AtNodes, given the leader of each
-	// shard that the request may access. It returns none of the nodes to avoid, which must not be all.
-	HostOf(c txnproto.ClientID, leaders, avoid []txnproto.NodeID) txnproto.NodeID
+	// HostOf returns the node that is to execute a request of client c under Config.AtNodes. If the request is homed,
+	// leaders has the leader of each of its clienthook.Homed rows, and otherwise that of each shard. The result is none
+	// of the nodes to avoid, which must not be all.
+	HostOf(c txnproto.ClientID, leaders []txnproto.NodeID, homed bool, avoid []txnproto.NodeID) txnproto.NodeID
 	// Nearest returns the candidates whose zones are nearest to where the request of client c executes, in their order.
 	// The result overwrites candidates.
 	Nearest(c txnproto.ClientID, candidates []txnproto.NodeID) []txnproto.NodeID

@@ -194,9 +194,11 @@ func (f *fake) Pool() *wire.Pool { return &f.pool }
 func (f *fake) Nearest(_ txnproto.ClientID, all []txnproto.NodeID) []txnproto.NodeID { return all }
 
 // HostOf, Place and ToClient are stubs, because these tests do not set Config.AtNodes.
-func (f *fake) HostOf(_ txnproto.ClientID, _, _ []txnproto.NodeID) txnproto.NodeID { return 0 }
-func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)                           {}
-func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)                      { f.reply(m) }
+func (f *fake) HostOf(_ txnproto.ClientID, _ []txnproto.NodeID, _ bool, _ []txnproto.NodeID) txnproto.NodeID {
+	return 0
+}
+func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)      {}
+func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message) { f.reply(m) }
 
 // AskOracle replies with the next timestamp from the clients' counter. The request and the reply each take
 // fakeOneWay.

@@ -36,10 +36,12 @@ func (r *remote) runsAt(node txnproto.NodeID) bool { return r.active() && r.node
 func (r *remote) host(avoid []txnproto.NodeID) txnproto.NodeID {
 	s, c := r.s, r.s.c
 	if p, ok := s.request.prog.(clienthook.Homed); ok {
-		if row, ok := p.HomeRow(); ok {
-			leader := r.homeLeader(c.cluster.ShardOf(row))
-			c.candidates = append(c.candidates[:0], leader)
-			return c.cluster.HostOf(s.id, c.candidates, avoid)
+		if rows := p.HomeRows(); len(rows) > 0 {
+			c.homeLeaders = c.homeLeaders[:0]
+			for _, row := range rows {
+				c.homeLeaders = append(c.homeLeaders, r.leaderOf(row))
+			}
+			return c.cluster.HostOf(s.id, c.homeLeaders, true, avoid)
 		}
 	}
 	if r.usual != noNode && len(avoid) == 0 {
@@ -49,21 +51,21 @@ func (r *remote) host(avoid []txnproto.NodeID) txnproto.NodeID {
 	for shard := range txnproto.ShardID(c.cluster.Shards()) {
 		c.candidates = append(c.candidates, s.router.lastLeader(shard))
 	}
-	node := c.cluster.HostOf(s.id, c.candidates, avoid)
+	node := c.cluster.HostOf(s.id, c.candidates, false, avoid)
 	if len(avoid) == 0 {
 		r.usual = node
 	}
 	return node
 }
 
-// homeLeader returns the leader of a request's home shard or, under full replication, that of the nearest copy.
-func (r *remote) homeLeader(home txnproto.ShardID) txnproto.NodeID {
-	rt := &r.s.router
+// leaderOf returns the leader of a row's shard or, under full replication, that of the nearest copy.
+func (r *remote) leaderOf(row txnproto.Key) txnproto.NodeID {
+	rt, shard := &r.s.router, r.s.c.cluster.ShardOf(row)
 	if regions := r.s.c.cfg.Regions; regions > 0 {
-		first := home // The placement names the first region's copy, and the others follow it.
-		home += txnproto.ShardID(rt.nearestLeader(regions, func(i int) txnproto.ShardID { return first + txnproto.ShardID(i) }))
+		first := shard // The placement names the first region's copy, and the others follow it.
+		shard += txnproto.ShardID(rt.nearestLeader(regions, func(i int) txnproto.ShardID { return first + txnproto.ShardID(i) }))
 	}
-	return rt.lastLeader(home)
+	return rt.lastLeader(shard)
 }
 
 // localCopy returns, under full replication, the copy of shard that is in the executing node's region. Without

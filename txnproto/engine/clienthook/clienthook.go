@@ -20,8 +20,9 @@ type ProgramObserver interface {
 
 // Homed is implemented by programs whose requests can have a home shard. Its leader runs them as stored procedures.
 type Homed interface {
-	// HomeRow returns a row of the request's home shard, or false if it has none. It may be called before Start.
-	HomeRow() (txnproto.Key, bool)
+	// HomeRows returns a row of the request's home shard, or nothing if it has none. Further rows stand for the shards of
+	// its other accesses. It may be called before Start, and the result is valid until the next call.
+	HomeRows() []txnproto.Key
 }
 
 // BeginObserver is a client.Observer that is also told when an attempt begins.
