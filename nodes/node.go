@@ -146,7 +146,8 @@ func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 		n.c.pool.Free(m)
 		return
 	}
-	if m.Kind == wire.MsgRequest && n.sequencerReceives(m) {
+	// A leaderless replica executes what it has ordered before it reads its next message.
+	if m.Kind == wire.MsgRequest && n.sequencerReceives(m) || m.Kind == wire.MsgRows && n.c.cfg.Protocol.Leaderless {
 		start, done = now, now.Add(done.Sub(start))
 	}
 	m.Parts[wire.PartCPUQueue] += start.Sub(now)

@@ -27,6 +27,10 @@ type ReplicaEnv interface {
 	// RoundTrip returns the mean round trip between two replicas, which is 0 within a node.
 	RoundTrip(a, b txnproto.ShardID) time.Duration
 
+	// Defer holds back the answer to the client's request that is being received. The result sends it, and must be called once.
+	// The wait counts as queueing for the CPU.
+	Defer(answer Message) (send func())
+
 	// Scan returns this replica's rows in [lo, hi), including the deleted ones. They are valid until the next call.
 	Scan(lo, hi txnproto.Key) []txnproto.Row
 	// Finish ends an interactive attempt at this replica. If it has committed, its writes are installed, with
@@ -35,7 +39,7 @@ type ReplicaEnv interface {
 
 	// Execute is as in [ExecutorEnv], for the result of Round.Input. Every replica of the procedure's shards must call
 	// it once, and they must execute conflicting procedures in the same order. A task answers its client with
-	// Execution.Send, and not with Reply.
+	// Execution.Send, and not with Reply. An execution takes a CPU ahead of the messages that wait for one.
 	Execute(in *Input, t Task)
 }
 

@@ -86,17 +86,31 @@ var _ commit.ReplicaEnv = (*replicaEnv)(nil)
 // Send implements commit.Network. The message waits for the CPU time of the controller's work. An answer has the latency
 // of its request so far.
 func (e *replicaEnv) Send(out commit.Message) {
-	h := e.h
-	h.cpu.chargeController(nil)
-	if out.To != commit.Client {
+	e.h.cpu.chargeController(nil)
+	if out.To == commit.Client {
+		e.h.router.toClient(e.packAnswer(&out))
+	} else {
 		e.commitEnv.Send(out)
-		return
 	}
-	m := e.pack(&out)
+}
+
+func (e *replicaEnv) packAnswer(out *commit.Message) *wire.Message {
+	m := e.pack(out)
 	if request := e.runner.arriving; request != nil && request.From == commit.Client && request.Tx.ID == out.Tx.ID {
 		m.Parts = latencyOf(request)
 	}
-	h.router.toClient(m)
+	return m
+}
+
+// Defer implements commit.ReplicaEnv.
+func (e *replicaEnv) Defer(answer commit.Message) func() {
+	h := e.h
+	h.cpu.chargeController(nil)
+	m, since := e.packAnswer(&answer), h.Now()
+	return func() {
+		m.Parts[wire.PartCPUQueue] += h.Now().Sub(since)
+		h.router.toClient(m)
+	}
 }
 
 // ShardOf implements commit.ReplicaEnv.

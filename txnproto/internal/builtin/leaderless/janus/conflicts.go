@@ -8,86 +8,98 @@ import (
 	"interleave/txnproto/keymap"
 )
 
-// claimant is a transaction with one of its claims.
-type claimant struct {
-	*vertex
-	claim *txnproto.Claim
-}
-
-// conflicts has the claims that a replica has seen, and not yet forgotten. A range is claimed only for reading.
+// conflicts indexes transactions by their claims. A range is claimed only for reading.
 type conflicts struct {
-	rows   keymap.Ordered[[]claimant]
-	ranges []claimant
-	work   *txnproto.Work
+	writers, readers keymap.Ordered[[]*vertex]
+	scanners         []scanner
+	work             *txnproto.Work
 }
 
-// with yields the earlier claims that conflict with the given ones, each with the key of the conflict.
+// scanner is a transaction with a range that it claims.
+type scanner struct {
+	*vertex
+	lo, hi txnproto.Key
+}
+
+// with yields the transactions that conflict with the claims, each with the key of the conflict.
 func (c *conflicts) with(claims []txnproto.Claim) iter.Seq2[txnproto.Key, *vertex] {
 	return func(yield func(txnproto.Key, *vertex) bool) {
-		check := func(k txnproto.Key, writes bool, others []claimant) bool {
+		all := func(k txnproto.Key, others []*vertex) bool {
 			c.work.Steps += uint64(len(others))
-			return !slices.ContainsFunc(others, func(o claimant) bool {
-				covers := !o.claim.Ranged() || o.claim.Key <= k && k < o.claim.End
-				return covers && (writes || o.claim.Exclusive) && !yield(k, o.vertex)
-			})
+			return !slices.ContainsFunc(others, func(v *vertex) bool { return !yield(k, v) })
 		}
 		for i := range claims {
-			claim := &claims[i]
-			if !claim.Ranged() {
-				others, _ := c.rows.Get(claim.Key)
-				if !check(claim.Key, claim.Exclusive, others) || claim.Exclusive && !check(claim.Key, true, c.ranges) {
-					return
+			k := claims[i].Key
+			if claims[i].Ranged() {
+				for row, writers := range c.writers.Range(k, claims[i].End) {
+					if !all(row, writers) {
+						return
+					}
 				}
 				continue
 			}
-			for k, others := range c.rows.Range(claim.Key, claim.End) {
-				if !check(k, false, others) {
-					return
-				}
+			if writers, _ := c.writers.Get(k); !all(k, writers) {
+				return
+			}
+			if !claims[i].Exclusive {
+				continue
+			}
+			c.work.Steps += uint64(len(c.scanners))
+			readers, _ := c.readers.Get(k)
+			if !all(k, readers) || slices.ContainsFunc(c.scanners, func(s scanner) bool { return s.lo <= k && k < s.hi && !yield(k, s.vertex) }) {
+				return
 			}
 		}
 	}
 }
 
+func (c *conflicts) rowsOf(claim *txnproto.Claim) *keymap.Ordered[[]*vertex] {
+	if claim.Exclusive {
+		return &c.writers
+	}
+	return &c.readers
+}
+
 func (c *conflicts) add(v *vertex, claims []txnproto.Claim) {
-	c.work.Checks += uint64(len(claims))
 	for i := range claims {
 		if claim := &claims[i]; claim.Ranged() {
-			c.ranges = append(c.ranges, claimant{v, claim})
+			c.scanners = append(c.scanners, scanner{v, claim.Key, claim.End})
 		} else {
-			others, _ := c.rows.Get(claim.Key)
-			c.rows.Set(claim.Key, append(others, claimant{v, claim}))
+			others, _ := c.rowsOf(claim).Get(claim.Key)
+			c.rowsOf(claim).Set(claim.Key, append(others, v))
 		}
 	}
 }
 
 // remove drops the claims of v.
 func (c *conflicts) remove(v *vertex, claims []txnproto.Claim) {
-	isOwn := func(o claimant) bool { return o.vertex == v }
 	for i := range claims {
-		if claims[i].Ranged() {
-			c.ranges = slices.DeleteFunc(c.ranges, isOwn)
+		if claim := &claims[i]; claim.Ranged() {
+			c.scanners = slices.DeleteFunc(c.scanners, func(s scanner) bool { return s.vertex == v })
 		} else {
-			c.drop(claims[i].Key, isOwn)
+			drop(c.rowsOf(claim), claim.Key, func(other *vertex) bool { return other == v })
 		}
 	}
 }
 
-// supersede drops the claims that were ordered before the writes of v, which has been executed. Whoever conflicts with one of
-// them also conflicts with v, and so is ordered after both.
-func (c *conflicts) supersede(v *vertex, claims []txnproto.Claim) {
+// supersede drops the earlier transactions from the rows that the claims write. The writer must be certain to follow them.
+// Whoever conflicts with one of them there also conflicts with the writer, and so follows both.
+func (c *conflicts) supersede(claims []txnproto.Claim, earlier func(*vertex) bool) {
 	for i := range claims {
 		if claims[i].Exclusive {
-			c.drop(claims[i].Key, func(o claimant) bool { return o.place != 0 && o.place < v.place })
+			drop(&c.writers, claims[i].Key, earlier)
+			drop(&c.readers, claims[i].Key, earlier)
 		}
 	}
 }
 
-func (c *conflicts) drop(k txnproto.Key, selected func(claimant) bool) {
-	others, _ := c.rows.Get(k)
+func everyone(*vertex) bool { return true }
+
+func drop(rows *keymap.Ordered[[]*vertex], k txnproto.Key, selected func(*vertex) bool) {
+	others, found := rows.Get(k)
 	if others = slices.DeleteFunc(others, selected); len(others) > 0 {
-		c.rows.Set(k, others)
-	} else {
-		c.rows.Delete(k)
+		rows.Set(k, others)
+	} else if found {
+		rows.Delete(k)
 	}
 }

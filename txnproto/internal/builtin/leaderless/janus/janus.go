@@ -29,7 +29,10 @@
 //     replicas. The paper's pieces exchange only the values that they need.
 //   - A dispatch goes to all replicas, which only answer it, and the first answer counts. The testbed sends it to the nearest
 //     replica, which runs the pieces ahead.
-//   - If the network may fail, rows and inquiries go to all replicas instead of the nearest.
+//   - If the network may fail, rows and inquiries go to all replicas instead of the nearest. A replica then also names all
+//     conflicting transactions, and not only each row's last writer and its later readers. The authors' server names only the
+//     last, which can lose a dependency if a coordinator goes on without that server's answer.
+//   - A replica executes transactions without conflicts on several CPUs. The authors' server has one thread.
 package janus
 
 import (

@@ -15,11 +15,13 @@ type replica struct {
 	geography   commit.Geography
 	shard       txnproto.ShardID // of which it is a replica
 
-	graph     graph
-	conflicts conflicts
-	scheduler *scheduler
-	retired   []retiredTxn // oldest first
-	sent      uint64       // messages to other replicas; it seeds their latencies
+	graph       graph
+	seen        conflicts                   // the pre-accepted transactions, until they are forgotten or superseded
+	ordered     conflicts                   // the ordered ones, until they are executed or superseded
+	lastOrdered map[txnproto.ClientID]*task // until it is executed
+	scheduler   *scheduler
+	retired     []retiredTxn // oldest first
+	sent        uint64       // messages to other replicas; it seeds their latencies
 }
 
 // retiredTxn is a transaction that this replica is done with, but that others may not have ordered yet.
@@ -33,7 +35,8 @@ func newReplica(env commit.Env) commit.Role {
 	g, work := env.Setting().Geography, &env.Stats().Work
 	r := &replica{env: env.(commit.ReplicaEnv), geography: g, shard: txnproto.ShardID(g.PartitionOf(env.Shard()))}
 	r.graph = graph{vertices: map[txnproto.TxnID]*vertex{}, replicas: g.Regions, work: work, onOrdered: r.onOrdered}
-	r.conflicts, r.scheduler = conflicts{work: work}, txnproto.MustAs[*scheduler](env.Controller())
+	r.lastOrdered = map[txnproto.ClientID]*task{}
+	r.seen.work, r.ordered.work, r.scheduler = work, work, txnproto.MustAs[*scheduler](env.Controller())
 	return r
 }
 
@@ -45,7 +48,7 @@ func (r *replica) Receive(m *commit.Message) {
 	case preAccept:
 		answer := m.Reply(preAccepted)
 		answer.Payload = r.preAccept(m.Payload.(*piece))
-		r.env.Send(answer)
+		r.sendWhenCaughtUp(answer)
 	case accept: // The dependencies are recorded only for recovery, which is not modelled.
 		r.env.Send(m.Reply(accepted))
 	case commitTxn:
@@ -74,11 +77,26 @@ func (r *replica) preAccept(p *piece) txnSet {
 	t := r.taskOf(v)
 	t.piece, t.contended = p, p.claims[0].Key
 	var deps []*txn
-	for k, other := range r.conflicts.with(p.claims) {
+	for k, other := range r.seen.with(p.claims) {
 		deps, t.contended = append(deps, other.txn), k
 	}
-	r.conflicts.add(v, p.claims)
+	if !r.env.MayFail() { // The coordinator waits for this answer, so the final dependencies include it.
+		r.seen.supersede(p.claims, everyone)
+	}
+	r.seen.add(v, p.claims)
+	r.seen.work.Checks += uint64(len(p.claims))
 	return newTxnSet(deps)
+}
+
+// sendWhenCaughtUp answers a pre-accept once the client's last ordered transaction has been executed. The authors' server
+// executes what it has ordered before it reads its next message. That is its only flow control: the first output of a
+// shard ends a transaction, but the fast path needs all replicas, so clients slow down to the pace of the slowest.
+func (r *replica) sendWhenCaughtUp(answer commit.Message) {
+	if last := r.lastOrdered[answer.Tx.Client]; last != nil {
+		last.heldAnswers = append(last.heldAnswers, r.env.Defer(answer))
+	} else {
+		r.env.Send(answer)
+	}
 }
 
 // onCommitted continues after the graph has got the dependencies of some transactions. cause is that of the message.
@@ -102,15 +120,18 @@ func (r *replica) onOrdered(v *vertex) {
 	if v.component.unordered--; len(v.component.members) > 1 && r.env.Shard() == v.shards[0] {
 		cycles.Add(r.env.Stats(), 1)
 	}
-	for _, other := range r.conflicts.with(v.task.claims) {
-		if other != v && other.place != 0 && other.task != nil {
-			other.task.precede(v.task)
-		}
+	t := v.task
+	for _, t.predecessor = range r.ordered.with(t.claims) {
+		t.predecessor.task.precede(t)
 	}
-	r.scheduler.wake(v.task)
+	r.lastOrdered[t.input.Tx.Client] = t
+	r.ordered.supersede(t.claims, everyone)
+	r.ordered.add(v, t.claims)
+	r.scheduler.wake(t)
 }
 
 func (r *replica) retire(v *vertex, claims []txnproto.Claim) {
+	r.ordered.remove(v, claims)
 	v.task, r.retired = nil, append(r.retired, retiredTxn{v, claims, r.env.Now()})
 }
 
@@ -120,10 +141,10 @@ func (r *replica) collectGarbage() {
 	for ; len(r.retired) > 0; r.retired = r.retired[1:] {
 		switch oldest := r.retired[0]; {
 		case oldest.forgotten():
-			r.conflicts.remove(oldest.vertex, oldest.claims)
+			r.seen.remove(oldest.vertex, oldest.claims)
 			delete(r.graph.vertices, oldest.id)
 		case r.env.MayFail() && r.env.Now().Sub(oldest.since) > r.env.Timeout():
-			r.conflicts.supersede(oldest.vertex, oldest.claims)
+			r.seen.supersede(oldest.claims, func(v *vertex) bool { return v.place != 0 && v.place < oldest.place })
 		default:
 			return
 		}

@@ -24,11 +24,11 @@ func (s *scheduler) Access(tx *txnproto.Txn, _ *txnproto.Op) txnproto.Answer {
 		return txnproto.Granted
 	}
 	var blockers []txnproto.TxnID
-	for _, other := range t.r.conflicts.with(t.claims) {
-		if other != t.v && other.task != nil && (other.place != 0 || slices.Contains(t.v.deps, other)) && (t.v.place == 0 || other.place < t.v.place) {
-			blockers = append(blockers, other.id)
-			break
-		}
+	isPending := func(v *vertex) bool { return v != nil && v.task != nil }
+	if isPending(t.predecessor) {
+		blockers = append(blockers, t.predecessor.id)
+	} else if at := slices.IndexFunc(t.v.deps, isPending); at >= 0 {
+		blockers = append(blockers, t.v.deps[at].id)
 	}
 	t.waiting = tx
 	s.host.Blocked(tx, t.contended, blockers)
@@ -44,6 +44,12 @@ func (s *scheduler) Finish(tx *txnproto.Txn, _ txnproto.Outcome) {
 	for _, next := range t.successors {
 		next.predecessors--
 		s.wake(next)
+	}
+	if t.r.lastOrdered[tx.Client] == t {
+		delete(t.r.lastOrdered, tx.Client)
+	}
+	for _, send := range t.heldAnswers {
+		send()
 	}
 }
 
@@ -66,8 +72,10 @@ type task struct {
 	answer    commit.Message // to the commit
 
 	predecessors int
+	predecessor  *vertex // one of them, for the report of its wait
 	successors   []*task
 	waiting      *txnproto.Txn
+	heldAnswers  []func() // see sendWhenCaughtUp
 
 	x      commit.Execution
 	own    *rows
