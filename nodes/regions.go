@@ -56,3 +56,26 @@ func (c *Cluster) compareCopies() error {
 // RegionRisk returns the most acknowledged transactions that only one region had at any moment of the window, and
 // the longest time until a second region had one. REQUIRES: Config.Geography is set.
 func RegionRisk(c *Cluster) (most int, longest time.Duration) { return c.shared.Regions.Risk() }
+
+// CopyProgress is how many transactions a copy has committed since the last ResetStats.
+type CopyProgress struct {
+	Partition     txnproto.ShardID
+	Node          txnproto.NodeID
+	Commits, Most uint64 // at this copy, and at the fastest copy of its partition
+}
+
+// ProgressOfCopies lists the running copies, under full replication or a leaderless protocol.
+func ProgressOfCopies(c *Cluster) (all []CopyProgress) {
+	g := c.cfg.Geography
+	for _, l := range c.serving {
+		if g == nil || l == nil {
+			continue
+		}
+		p := CopyProgress{Partition: txnproto.ShardID(g.PartitionOf(l.shard)), Node: l.node.hw.ID, Commits: c.shared.Commits(l.shard)}
+		for _, s := range g.Copies(int(p.Partition)) {
+			p.Most = max(p.Most, c.shared.Commits(s))
+		}
+		all = append(all, p)
+	}
+	return all
+}

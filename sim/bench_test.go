@@ -62,6 +62,15 @@ func BenchmarkQuorum(b *testing.B) {
 	}
 }
 
+// BenchmarkSkew measures runs with heavy skew and saturated CPUs. Janus should take at most five times as long as 2pl, at any length.
+//
+//	go test ./sim -run '^$' -bench Skew -benchtime 100000x
+func BenchmarkSkew(b *testing.B) {
+	for _, protocol := range []string{"2pl", "janus"} {
+		b.Run(protocol, func(b *testing.B) { benchRun(b, max(b.N, leastRequests), "protocol", protocol, "theta", "0.99") })
+	}
+}
+
 // BenchmarkHotRow measures runs in which all clients access one row, with five requests for each client. Each iteration
 // is one run. If events/request stays the same with more clients, so should requests/s.
 //

@@ -134,7 +134,7 @@ func (r *run) departures() (exercised []diagnosis.Departure) {
 
 func (r *run) observeLoad() diagnosis.Load {
 	c := r.cluster
-	l := diagnosis.Load{Link: r.net.BusiestLink(), Latch: nodes.LatchStats(c).Busiest, LogWaits: r.repl.Stats().Waits}
+	l := diagnosis.Load{Link: r.net.BusiestLink(), Latch: nodes.LatchStats(c).Busiest, LogWaits: r.repl.Stats().Waits, Copies: nodes.ProgressOfCopies(c)}
 	for _, p := range nodes.CPUPools(c) {
 		l.Nodes = append(l.Nodes, r.observePool(p))
 	}

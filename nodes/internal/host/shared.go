@@ -106,6 +106,7 @@ type Shared struct {
 	commit  commitProtocol
 	coarse  int // see txnproto.Protocol.Coarse
 
+	commits []uint64                // by shard: its committed branches
 	control []txnproto.ControlStats // by shard
 	charged []txnproto.Work         // by shard: the controller's work that the CPU has been given
 	decided uint64
@@ -128,7 +129,7 @@ func NewShared(cfg Config, loop *event.Loop, pool *wire.Pool) *Shared {
 		cfg: cfg, loop: loop, pool: pool, controlKey: cfg.Seed.Key("control"),
 		commit:  commitProtocol{Protocol: cfg.Commit, shards: cfg.Shards},
 		control: make([]txnproto.ControlStats, cfg.Shards), charged: make([]txnproto.Work, cfg.Shards),
-		exposed: make([]txnproto.Version, cfg.Shards), takenBack: map[branchID]bool{},
+		exposed: make([]txnproto.Version, cfg.Shards), takenBack: map[branchID]bool{}, commits: make([]uint64, cfg.Shards),
 	}
 	c.commit.setting = commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle)
 	c.commit.setting.Params = cfg.Params
@@ -165,6 +166,9 @@ func (c *Shared) Control() txnproto.ControlStats {
 // Stats returns the counters of a shard.
 func (c *Shared) Stats(s txnproto.ShardID) *txnproto.ControlStats { return &c.control[s] }
 
+// Commits returns the number of branches that have committed at a shard.
+func (c *Shared) Commits(s txnproto.ShardID) uint64 { return c.commits[s] }
+
 // Decided returns the number of the controllers' final answers.
 func (c *Shared) Decided() uint64 { return c.decided }
 
@@ -176,6 +180,7 @@ func (c *Shared) ResetStats() {
 		c.charged[i] = txnproto.Work{}
 	}
 	c.decided = 0
+	clear(c.commits)
 	c.Latches.ResetStats(c.loop.Now())
 	if c.Regions != nil {
 		c.Regions.resetStats()

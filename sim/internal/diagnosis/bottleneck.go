@@ -2,12 +2,14 @@ package diagnosis
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"time"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/note"
+	"interleave/nodes"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/wire"
 )
@@ -135,10 +137,13 @@ func (r *run) share(parts ...wire.Part) (sum float64) {
 	return sum
 }
 
-// fallingBehind names the kind of device whose queue of background work has grown throughout the run, with the settings
-// that control it. It returns nil if no device is that far behind. No request waits for background work, so the measured
-// throughput can be far higher than the device can sustain.
+// fallingBehind names the replica or the kind of device whose queue of background work has grown throughout the run. It
+// returns nil if none is that far behind. No request waits for background work, so the measured throughput can be far
+// higher than what the device can sustain.
 func (r *run) fallingBehind() message.Message {
+	if c, found := r.laggingCopy(); found {
+		return message.Sprintf("replica of %v on %v", message.Text(c.Partition.String()), message.Text(c.Node.String()))
+	}
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for _, n := range r.Load.Nodes {
 		if n.CPUBacklog > limit {
@@ -153,4 +158,21 @@ func (r *run) fallingBehind() message.Message {
 		}
 	}
 	return nil
+}
+
+// laggingCopy returns the copy that has missed the largest share of its partition's commits, if that is more than can be on
+// their way to it. Neither TAPIR's quorums nor SLOG's regions wait for the slowest copy, and nothing else slows their clients.
+func (r *run) laggingCopy() (worst nodes.CopyProgress, found bool) {
+	if r.result.ChangesOverTime() || r.result.WindowNS == 0 { // a surge can leave any number on their way
+		return worst, false
+	}
+	const minShare = 0.02
+	limit := max(minShare, float64(3*r.result.Latency.MeanNS+2*int64(r.Settings.RoundTrip))/float64(r.result.WindowNS))
+	for _, c := range r.Load.Copies {
+		most := float64(c.Most)
+		if share := (most - float64(c.Commits) - float64(3*math.Sqrt(most))) / most; share > limit {
+			worst, found, limit = c, true, share
+		}
+	}
+	return worst, found
 }

@@ -113,6 +113,18 @@ func TestWaitsForAdmission(t *testing.T) {
 	expect(t, "all clients are busy", open, func(r *run) { r.result.Zones = &result.Zones{Clients: []result.Class{far, far}} })
 }
 
+// Of 10,000 commits, 300 are noise. The others must exceed those that can be on their way in three mean latencies and two round trips.
+func TestReplicaFallsBehind(t *testing.T) {
+	lags := func(r *run, missing uint64) {
+		r.Load.Copies = []nodes.CopyProgress{{Commits: 10000, Most: 10000}, {Partition: 1, Node: 4, Commits: 10000 - missing, Most: 10000}}
+	}
+	threshold(t, "the replica of s2 on n5 cannot sustain", 619, 621, lags)
+	threshold(t, "the replica of s2 on n5 cannot sustain", 1279, 1281, func(r *run, missing uint64) {
+		r.result.Latency.MeanNS = 32e6
+		lags(r, missing)
+	})
+}
+
 func TestBackgroundWorkFallsBehind(t *testing.T) {
 	threshold(t, "so the CPUs (--cpus)", 500*ms, 501*ms, func(r *run, d time.Duration) { r.Load.Nodes = []Machine{{CPUBacklog: d}} })
 	disks := threshold(t, "so the data disks (--data-disks, --page-io)", 1000*ms, 1001*ms, func(r *run, d time.Duration) {

@@ -82,11 +82,26 @@ func (r *run) saturatedCPUs(m *Machine) note.Note {
 		args.Subject = "the nodes and clients"
 	case !g.IsOneNode() || g.CPUs > 0:
 		args.Subject = g.Name()
+	case len(r.Load.Copies) > 0:
+		args.Subject = r.slowestReplica(m)
 	}
 	if m.Group.CPUs > 0 {
 		args.Value = strconv.Itoa(m.Group.CPUs)
 	}
 	return note.CPUSaturated.With(args)
+}
+
+// slowestReplica names the node whose replicas fall behind or hold up the others, or returns "" if several are saturated alike.
+func (r *run) slowestReplica(busiest *Machine) string {
+	if c, found := r.laggingCopy(); found {
+		return c.Node.String()
+	}
+	for i := range r.Load.Nodes {
+		if m := &r.Load.Nodes[i]; m.Utilization() >= note.Saturated && m.Group.Name() != busiest.Group.Name() {
+			return ""
+		}
+	}
+	return busiest.Group.Name()
 }
 
 // mainCPUCost returns the name of the setting that accounts for the most CPU time. It considers only operations,

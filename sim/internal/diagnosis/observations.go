@@ -95,6 +95,7 @@ type Load struct {
 	LogTransfer     float64 // the largest fraction of the window that a log disk spent transferring bytes
 	Apply           float64 // the most CPUs that one follower kept busy with applying its log
 	LogWaits        nodes.LogWaits
+	Copies          []nodes.CopyProgress
 }
 
 // Machine is the load on a node, a service, or a group that shares its CPUs.
