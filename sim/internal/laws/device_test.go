@@ -63,7 +63,7 @@ func (t *trial) raisesOnly(fast, slow spec.Run, own []wire.Part) {
 			d := max(0, rise(offset, p))
 			return float64(d) / float64(pairs[offset][1].Latency.MeanNS)
 		}
-		if !slices.Contains(own, p) && confirmed(share) {
+		if !slices.Contains(own, p) && confirmed(tolerance, share) {
 			t.fail(fmt.Sprintf("the component %v rises by %v, but only %v may", p, rise(0, p), own), fast, slow)
 		}
 	}

@@ -44,21 +44,11 @@ func TestLaws(t *testing.T) {
 	run := func(law law, n int) {
 		t.Run(fmt.Sprintf("%s-%d", law.name, n), func(t *testing.T) {
 			t.Parallel()
-			random := rng.Seed(*seed).Stream(fmt.Sprint("law case ", n))
-			const draws = 30
-			for range draws {
-				switch o := try(random, law.check).(type) {
-				case exemption:
-					mu.Lock()
-					exemptions[law.name+": "+string(o)]++
-					mu.Unlock()
-				case violation:
-					t.Fatalf("%s\nrepeat: go test ./sim/internal/laws -run '%s$' -seed %d -cases %d", o, t.Name(), *seed, n)
-				default:
-					return
-				}
-			}
-			t.Fatalf("the law applies to none of %d settings", draws)
+			apply(t, rng.Seed(*seed).Stream(fmt.Sprint("law case ", n)), n, law.check, func(why exemption) {
+				mu.Lock()
+				defer mu.Unlock()
+				exemptions[law.name+": "+string(why)]++
+			})
 		})
 	}
 	for n := 1; n <= cmp.Or(*cases, suite.Choose(t, 6, 300)); n++ {
@@ -67,4 +57,20 @@ func TestLaws(t *testing.T) {
 			run(law{"company", anyCompany}, n)
 		}
 	}
+}
+
+// apply draws settings until the law applies to them. The flag -cases needs the given value to repeat that.
+func apply(t *testing.T, random *rng.Stream, cases int, law func(*trial), onExempt func(exemption)) {
+	const draws = 30
+	for range draws {
+		switch o := try(random, law).(type) {
+		case exemption:
+			onExempt(o)
+		case violation:
+			t.Fatalf("%s\nrepeat: go test -tags long ./sim/internal/laws -run '%s$' -seed %d -cases %d", o, t.Name(), *seed, cases)
+		default:
+			return
+		}
+	}
+	t.Fatalf("the law applies to none of %d settings", draws)
 }

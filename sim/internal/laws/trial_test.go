@@ -92,7 +92,7 @@ const (
 )
 
 // confirmed reports whether gap, a function of an offset to the seed, is systematically beyond the tolerance.
-func confirmed(gap func(rng.Seed) float64) bool {
+func confirmed(tolerance float64, gap func(rng.Seed) float64) bool {
 	first := gap(0)
 	if math.Abs(first) <= tolerance {
 		return false
@@ -124,7 +124,7 @@ func (t *trial) agree(what string, a, b spec.Run, scale float64) {
 		}
 		return throughput
 	}
-	if confirmed(gap) {
+	if confirmed(tolerance, gap) {
 		t.fail(first, a, b)
 	}
 }
@@ -145,7 +145,7 @@ func TestConfirmation(t *testing.T) {
 		{[]float64{0.1, 0.001}, false},
 		{[]float64{0.5, 0.5, 0.5, 0.5, -0.1, 0.5}, false},
 	} {
-		if got := confirmed(func(i rng.Seed) float64 { return c.gaps[min(int(i), len(c.gaps)-1)] }); got != c.want {
+		if got := confirmed(tolerance, func(i rng.Seed) float64 { return c.gaps[min(int(i), len(c.gaps)-1)] }); got != c.want {
 			t.Errorf("gaps %v: confirmed is %v, want %v", c.gaps, got, c.want)
 		}
 	}
