@@ -135,3 +135,15 @@ func (t *trial) heapGrowth(r spec.Run) (res *result.Result, growth string) {
 	}
 	return res, growth
 }
+
+func TestLengthFindsALeak(t *testing.T) {
+	outcome := try(nil, func(t *trial) {
+		t.independentOfLength(t.runs(command{
+			"protocol=si", "distribution=uniform", "keys=100", "clients=2", "ops=2", "update=1",
+			"replication=none", "requests=500", "warmup=0s", "check=false", "gc-interval=1h",
+		})[0])
+	})
+	if v, _ := outcome.(violation); !strings.Contains(string(v), "each request retains") {
+		t.Errorf("old versions are never collected: got %v, want a violation", outcome)
+	}
+}
