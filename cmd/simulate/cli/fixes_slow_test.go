@@ -96,3 +96,14 @@ insert into polls values (1, 0);`
 		wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 3 --requests 60 --warmup 0s --fixes", exitOK, want)
 	}
 }
+
+func TestFixesRejectTheGuidesBaselineUnderInnoDB(t *testing.T) {
+	t.Chdir("../../../examples")
+	args := strings.Fields("run --sql transfer.sql --schema bank.sql --protocol innodb --requests 20 --clients 4 --warmup 0 --fixes")
+	out, errs, _ := command(sim.Run, "", append(args, "--invariant", "select sum(balance) = 10000 from accounts")...)
+	for _, want := range []string{"anomalies lost update", "baseline no"} {
+		if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
+			t.Errorf("want %q in\n%s%s", want, out, errs)
+		}
+	}
+}

@@ -3,7 +3,6 @@ package cli
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -73,12 +72,11 @@ func TestGuideLosesUpdatesUnderInnoDB(t *testing.T) {
 	for flags, want := range map[string]string{
 		"":                                       "invariant violated",
 		"--param server=mysql8":                  "invariant violated",
-		"--fixes":                                "anomalies lost update .* baseline no ",
 		"--param innodb_snapshot_isolation=true": "checks passed",
 	} {
 		args := strings.Fields("run --sql transfer.sql --schema bank.sql --protocol innodb --requests 20 --clients 4 --warmup 0 " + flags)
 		out, errs, _ := command(sim.Run, "", append(args, "--invariant", "select sum(balance) = 10000 from accounts")...)
-		if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(out), " ")) {
+		if !strings.Contains(out, want) {
 			t.Errorf("%q: want %q in\n%s%s", flags, want, out, errs)
 		}
 	}
