@@ -27,8 +27,8 @@
 // Scripts that the simulator refuses are counted separately, and lower the share of identical ones.
 //
 // At each step, the server executes the first remaining statement whose session is not blocked, and the simulator then
-// follows that order. The tables are never analyzed, so PostgreSQL rarely scans them. To
-// compare sequential scans, use -param enable_indexscan=off.
+// follows that order. The tables are never analyzed, so PostgreSQL rarely scans them. To compare sequential scans,
+// use -param enable_indexscan=off.
 //
 // # Labs
 //
