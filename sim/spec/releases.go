@@ -152,6 +152,7 @@ var releases = []release{{
 	defaults: []formerDefault{
 		{"innodb.innodb_snapshot_isolation", "true", nil},
 		{"sqlite.foreign_keys", "true", nil},
+		{"ordering-zone", firstZone, nil},
 	},
 }, {
 	version: "0.13.0",
