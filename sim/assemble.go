@@ -254,11 +254,12 @@ func (r *run) assemble() error {
 
 // configureWorkload passes the settings of a run to a workload that has a use for them.
 func configureWorkload(workload txnproto.Workload, s *spec.Run) {
-	if w, ok := workload.(dedicated.Workload); ok && s.DedicatedClients && s.Rate == 0 {
-		w.Dedicate(dedicated.Assign(w.ClassWeights(), s.Clients))
-	}
+	// This comes first, because it may load the workload again in another dialect.
 	if w, ok := workload.(interface{ RunOn(protocol string) }); ok {
 		w.RunOn(s.Protocol)
+	}
+	if w, ok := workload.(dedicated.Workload); ok && s.DedicatedClients && s.Rate == 0 {
+		w.Dedicate(dedicated.Assign(w.ClassWeights(), s.Clients))
 	}
 	if w, ok := workload.(interface{ SetClients(n int) }); ok {
 		w.SetClients(s.Clients)
