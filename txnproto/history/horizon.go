@@ -16,6 +16,10 @@ type horizon struct {
 	// began. During the replay, the result of oldestBegin covers only the transactions that are running now. A
 	// commit that is still to be replayed may have begun earlier than that result.
 	catchingUp bool
+	// impatient is set once the wait for an old attempt has become too expensive; see round.hasManyPhantoms. From then
+	// on, an attempt is assumed to take at most twice as long as the longest committed one. If the old attempt does
+	// commit, the result may be Undecided. A retry always waits.
+	impatient bool
 
 	lastEnd         Time // the largest Commit.End
 	longestDuration Time // the longest duration of a committed transaction
@@ -31,12 +35,17 @@ func (h *horizon) observeCommit(c *Commit) {
 
 // cutoff returns a number of commits, such that the records that arrived after that many commits count as recent. A
 // transaction with a recent record may still gain an incoming edge from a transaction that is running or installing
-// its versions. The argument pending marks the transactions whose records are incomplete, and the argument commits
-// is the number of commits received.
-func (h *horizon) cutoff(w *window, pending []bool, commits int) int {
+// its versions. The argument r is the current round, and the argument commits is the number of commits received.
+func (h *horizon) cutoff(r *round, commits int) int {
+	w, pending := r.window, r.holds.pending
 	earliest := h.lastEnd - 2*h.longestDuration
 	if h.oldestBegin != nil {
-		if oldest := h.oldestBegin(); oldest < earliest || !h.catchingUp {
+		oldest := h.oldestBegin()
+		isOld := oldest < earliest
+		if isOld && r.hasManyPhantoms() && h.retain < minRetryRetain {
+			h.impatient = true
+		}
+		if isOld && !h.impatient || !isOld && !h.catchingUp {
 			earliest = oldest
 		}
 	}

@@ -205,7 +205,7 @@ func (o *onlineChecker) runRound() {
 // no longer join a new cycle, reports the cycles among them, and discards them. These are steps 2 to 4 in the comment
 // on onlineChecker.
 func (o *onlineChecker) checkAndDiscard(r *round) {
-	cutoff := o.horizon.cutoff(&o.window, r.holds.pending, o.commits)
+	cutoff := o.horizon.cutoff(r, o.commits)
 	r.holds.complete(&r.graph, &o.window, cutoff)
 	for node := range r.graph.txns.committed {
 		if r.holds.held[node] && o.window.isSettled(node) {

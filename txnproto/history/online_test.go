@@ -385,3 +385,17 @@ func TestOnlineCheckWaitsForALongHistory(t *testing.T) {
 		}
 	}
 }
+
+// Each transaction inserts a row and scans the keys after it, which gives an edge to every later transaction. Beside an
+// attempt that never ends, the check must not retain them all.
+func TestOnlineStopsWaitingIfEdgesAreQuadratic(t *testing.T) {
+	const n = 2000
+	r := NewRecorder(Options{Promised: Serializable, WindowBytes: 1 << 13, Online: &Online{OldestBegin: func() Time { return 0 }}})
+	for i := TxnID(1); i <= n; i++ {
+		r.Install(i, 0, []Write{{Key: Key(i), Version: 1}})
+		r.Commit(&Commit{Txn: i, Begin: Time(i), End: Time(i), Writes: 1, Scans: []Scan{{Lo: Key(i + 1), Hi: 2 * n, Shard: AllShards}}})
+	}
+	if res := r.Check(); !res.OK || !res.Exact || len(r.online.window.commits) > n/4 {
+		t.Errorf("%d transactions retained\n%v", len(r.online.window.commits), res)
+	}
+}

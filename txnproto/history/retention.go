@@ -28,7 +28,7 @@ func (p *retention) choose(r *round, f *findings) (keep []bool) {
 	g := newRoundGraph(&r.graph, r.edges)
 	keep = make([]bool, len(r.graph.txns.ids))
 	if p.counting() {
-		if p.keepForCounting(g, r.holds.held, keep, f) {
+		if p.keepForCounting(g, r.holds.held, keep, r.hasManyPhantoms(), f) {
 			return keep
 		}
 		p.acyclic = levelSubgraphs(r.graph.opt)
@@ -45,8 +45,8 @@ func (p *retention) choose(r *round, f *findings) (keep []bool) {
 //
 // It returns false and reports nothing if the online check should stop counting cycles. That is the case if the
 // settled transactions have a cycle, and either an anomaly count has reached its limit or more than maxSettled
-// settled transactions would be kept.
-func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *findings) bool {
+// settled transactions would be kept. If the argument costly is set, even one of them is too many.
+func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, costly bool, f *findings) bool {
 	whole := subgraph{kinds: dsgEdges, realTime: true}
 	g.markReachable(whole, held, keep)
 	if !g.hasCycle(whole, held) {
@@ -58,7 +58,7 @@ func (p *retention) keepForCounting(g *roundGraph, held, keep []bool, f *finding
 			settled++
 		}
 	}
-	if settled > p.maxSettled || slices.Contains(f.truncated[:], true) {
+	if settled > p.maxSettled || costly && settled > 0 || slices.Contains(f.truncated[:], true) {
 		return false
 	}
 	checkGraph(g.without(keep), f)

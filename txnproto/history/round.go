@@ -362,6 +362,10 @@ func (r *round) listEdges() {
 	})
 }
 
+// hasManyPhantoms reports whether the scans cover many written keys that they do not list. A scan that reaches the end of a
+// growing table has an edge to every later insert, so the memory for these edges is quadratic in the retained commits.
+func (r *round) hasManyPhantoms() bool { return len(r.scanned)-len(r.window.reads) > 1<<17 }
+
 // checkEndTimes rejects a new commit that would add a real-time edge to a settled transaction, which is assumed to
 // gain no more incoming edges. That happens if real time is checked, and the new commit ended before the settled
 // transaction began.
