@@ -36,6 +36,8 @@ type Clients interface {
 	NewTS() txnproto.Timestamp
 	NewestTS() txnproto.Timestamp
 	OldestTS() txnproto.Timestamp
+	// OldestHeldTS is OldestTS without the attempts that hold no snapshot.
+	OldestHeldTS() txnproto.Timestamp
 	// NodeStamp draws a timestamp greater than met from a node's clock. Behind returns the time until
 	// that clock reaches ts.
 	NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.Timestamp

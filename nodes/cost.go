@@ -19,6 +19,7 @@ import (
 //   - Starting a stored procedure or an SQL statement, sequencing a transaction and taking a lock without its row are not
 //     operations. Nor is an access that the client answers from its own copy of a row.
 //   - A scan adds Config.CPURow for each row. Under hash placement, its rows are estimated as an even share of the range.
+//     The dead rows that it passes are known only when it runs; see deadRowCost in internal/host.
 //   - A reconnaissance read is an operation of its own, but only a read that determines other keys needs one. In SQL,
 //     these are the reads of secondary indexes, joins and subqueries, and those whose \gset variables choose rows or branches.
 //   - 2pl-ordered and buffered writes split an insert or an increment into a read and a later write. tidb does so with
@@ -119,9 +120,7 @@ func (c *costModel) resultBytes(op *txnproto.Op, r *txnproto.Result) int {
 	rows := 0
 	switch {
 	case op.Kind == txnproto.Scan, op.Kind == txnproto.Reconnoitre:
-		if rows = len(r.Rows); op.SQL.Has(txnproto.OmitPurged) {
-			rows = int(storage.CountExisting(r.Rows))
-		}
+		rows = int(storage.CountExisting(r.Rows))
 	case op.Kind.Reads() && !op.OnlyLocks():
 		rows = 1
 	}
@@ -142,8 +141,6 @@ func (c *costModel) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 		most = uint64(op.Limit)
 	} else if op.SQL.Has(txnproto.Backward) {
 		most = uint64(max(op.Value, 1))
-	} else if op.SQL.Has(txnproto.OmitPurged) { // the reconnaissance of a scan with a limit
-		return storage.PresentIn(store, op.Key, op.End)
 	}
 	shards := c.cfg.Shards
 	if g := c.cfg.Geography; g != nil {

@@ -50,3 +50,10 @@ func (c *Cluster) SearchedUnlocked() bool { return c.shared.SearchedUnlocked }
 func (c *Cluster) InsertedAmongPurged() bool {
 	return c.shared.Purges.Omitted && c.shared.Purges.Refilled
 }
+
+// WroteAcrossPurge reports whether a transaction has committed a write, although scans had omitted rows that were deleted
+// after it began. The history lacks the dependencies of those scans on the deletions, which could close a cycle through it.
+func (c *Cluster) WroteAcrossPurge() bool {
+	// Without timestamps, a transaction's start cannot be compared with a version.
+	return c.shared.Purges.Omitted && c.shared.Purges.Outlived && c.cfg.Protocol.Draws != 0
+}

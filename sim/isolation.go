@@ -19,6 +19,8 @@ const (
 	// historyBytesPerRequest converts --check-window to bytes of recorded history. It is the size of the history of
 	// a request with ten operations.
 	historyBytesPerRequest = 100
+	// replayWindowFactor is how many times its retained transactions a replay records before it begins to check online.
+	replayWindowFactor = 64
 	// clientsPerCommit limits the cost of oldestBegin, whose search for the oldest attempt visits every client. The
 	// search is repeated so rarely that it visits at most this many clients per commit, on average.
 	clientsPerCommit = 16
@@ -40,6 +42,10 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 		opt.WindowBytes = 1 << 50 // a history file needs every transaction, so discard none
 	} else {
 		opt.WindowBytes = int64(r.spec.CheckWindow) * historyBytesPerRequest
+		if r.spec.CheckWindow == 0 {
+			// A replay retains many transactions in any case, and the check of a whole history stores fewer of their edges.
+			opt.WindowBytes = replayWindowFactor * int64(r.retain) * historyBytesPerRequest
+		}
 		opt.Online = &history.Online{Retain: max(r.spec.CheckWindow, r.retain), OldestBegin: r.oldestBegin()}
 	}
 	return recording.New(opt, r.checkedProtocol(), params)
@@ -103,7 +109,11 @@ func (r *run) reportIsolation(h *history.Result) {
 	}
 	if r.cluster.InsertedAmongPurged() {
 		iso.Exact = false
-		note("rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there")
+		note("rows were inserted among long-deleted ones that scans omit, so the isolation check may miss a phantom there")
+	}
+	if r.cluster.WroteAcrossPurge() {
+		iso.Exact = false
+		note("beside a long transaction, scans omit rows that were deleted while a writer was running, so the isolation check may miss an anomaly")
 	}
 	if r.cluster.SearchedUnlocked() {
 		note("%s", nodes.UnlockedSearchNote)

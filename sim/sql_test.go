@@ -10,7 +10,7 @@ import (
 )
 
 // withFiles changes to a new temporary directory, and writes the given files to it.
-func withFiles(t *testing.T, texts map[string]string) {
+func withFiles(t testing.TB, texts map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	for name, text := range texts {

@@ -24,6 +24,9 @@ type Action struct {
 	// Result.Rows has their rows in the same order. The slice may be reused in the next call of Next.
 	Ops   []Op
 	Think time.Duration // for StepThink
+	// Idle, for StepThink, says that the client holds no snapshot during the pause. The rows that others delete
+	// meanwhile then do not slow their scans.
+	Idle bool
 	// Savepoint identifies the savepoint of StepSavepoint and StepRollbackTo. Setting it again moves it.
 	Savepoint int
 }

@@ -45,8 +45,7 @@ const (
 	// Backward marks a descending scan with a limit: only its last Op.Value rows are needed. A shard
 	// that omits earlier keys returns one Skipped row in their place, with the last omitted key.
 	Backward
-	// OmitPurged lets a scan omit old tombstones; see Row.Purged. The remaining tombstones add nothing
-	// to the size of the reply.
+	// OmitPurged lets a scan omit old tombstones; see Row.Purged.
 	OmitPurged
 )
 

@@ -529,3 +529,8 @@ func (tx *Tx) First(first, end txnproto.Key) (txnproto.Row, bool) {
 func (tx *Tx) Think(d time.Duration) {
 	tx.step(txnproto.StepThink, txnproto.Action{Think: d})
 }
+
+// Idle is Think for a client that holds no snapshot, such as one between two transactions of a script.
+func (tx *Tx) Idle(d time.Duration) {
+	tx.step(txnproto.StepThink, txnproto.Action{Think: d, Idle: true})
+}

@@ -86,20 +86,19 @@ func EstimateRows(s *Store, lo, hi txnproto.Key, shards, limit uint64) uint64 {
 	return min(keys, uint64(s.initial)/shards+uint64(s.inserted.Len()), limit)
 }
 
-// rowsIn counts the shard's rows and tombstones in [lo, hi), up to limit.
+// rowsIn counts the shard's present rows in [lo, hi), up to limit.
 func (s *Store) rowsIn(lo, hi txnproto.Key, limit uint64) (n uint64) {
-	for range s.keys(lo, hi) {
-		if n++; n >= limit {
-			break
+	for from, ok := s.NextKey(lo); ok && from < hi; from, ok = s.NextKey(from) {
+		end := hi // of the rows before the next tombstones
+		if run, ok := s.tombstoneRuns.from(from); ok {
+			end = min(hi, run.first)
 		}
-	}
-	return n
-}
-
-// PresentIn returns how many keys of [lo, hi) hold a row of the shard.
-func PresentIn(s *Store, lo, hi txnproto.Key) (n uint64) {
-	for k, ok := s.NextKey(lo); ok && k < hi; k, ok = s.NextKey(k + 1) {
-		n++
+		for range s.keys(from, end) {
+			if n++; n >= limit {
+				return n
+			}
+		}
+		from = end
 	}
 	return n
 }

@@ -3,19 +3,24 @@ package storage
 import "interleave/txnproto"
 
 // A store keeps every tombstone, because its version orders later writes of the key. A scan for the
-// head of a queue would return all of them, where a real server has purged the entries. So a SQL scan
-// with a limit omits long runs of old tombstones, and so does its record in the history. The two
-// thresholds keep recent deletions and scattered ones in it.
+// head of a queue would return all of them, and its record in the history would keep them. So a SQL scan
+// omits long runs of old tombstones. The thresholds keep recent deletions and scattered ones in it.
+// They only save the simulator's time and memory: deadRows determines what the scan costs.
 const (
-	purgeLag   = 64 // a tombstone is old after so many more deletions, if every snapshot has it
+	purgeLag = 64 // a tombstone is old after so many more deletions, if every snapshot has it
+	// If a long snapshot lacks more tombstones than this, they become old without waiting for it.
+	maxPending = 1024
 	walkBefore = 16 // consecutive tombstones that a scan returns before it omits any
 )
 
 // purged indexes the old tombstones of a store.
 type purged struct {
-	runs    tombstoneRuns
-	newest  txnproto.Version // of the tombstones in runs
-	pending []tombstone      // the oldest first
+	runs tombstoneRuns
+	// pending has the tombstones that are not old yet, or that some snapshot lacks, the oldest first. The first
+	// early of them are already in runs.
+	pending []tombstone
+	early   int
+	newest  txnproto.Version // of the tombstones that have left pending
 	log     *PurgeLog        // nil: none
 }
 
@@ -23,11 +28,16 @@ type purged struct {
 type PurgeLog struct {
 	Omitted  bool // a scan has omitted a run
 	Refilled bool // a key inside a run has been written
+	// Early is the newest tombstone that has become old while a snapshot lacked it. Outlived is set when a
+	// transaction that began before that deletion commits a write.
+	Early    txnproto.Version
+	Outlived bool
 }
 
 type tombstone struct {
 	key     txnproto.Key
 	version txnproto.Version
+	newest  txnproto.Version // of this tombstone and the earlier ones; set when it enters runs
 }
 
 // updatePurged is called after a write that has inserted or deleted row r of key k.
@@ -39,27 +49,66 @@ func (s *Store) updatePurged(k txnproto.Key, r *cell) {
 	if !r.deleted() {
 		return
 	}
-	p.pending = append(p.pending, tombstone{k, r.version()})
-	for len(p.pending) > purgeLag && (p.pending[0].version <= s.watermark || !s.versioning.KeepsOld()) {
-		t := p.pending[0]
-		p.pending = p.pending[1:]
-		switch r := s.find(t.key); {
-		case !r.deleted():
-		case r.version() != t.version: // deleted again, or restored from a snapshot
-			p.pending = append(p.pending, tombstone{t.key, r.version()})
-		default:
-			p.newest = max(p.newest, t.version)
-			s.addTombstone(&p.runs, t.key)
+	p.pending = append(p.pending, tombstone{key: k, version: r.version()})
+	for {
+		for p.early > 0 && s.inEverySnapshot(p.pending[0].version) {
+			p.newest = p.pending[0].newest
+			p.pending = p.pending[1:]
+			p.early--
+		}
+		if len(p.pending)-p.early <= purgeLag || len(p.pending) <= maxPending && !s.inEverySnapshot(p.pending[p.early].version) {
+			return
+		}
+		s.purgeNext()
+	}
+}
+
+func (s *Store) inEverySnapshot(v txnproto.Version) bool {
+	return v <= s.watermark || !s.versioning.KeepsOld()
+}
+
+// purgeNext adds the next pending tombstone to the runs, if it is still the newest version of its row.
+func (s *Store) purgeNext() {
+	p := &s.purged
+	t := &p.pending[p.early]
+	t.newest = p.newest
+	if p.early > 0 {
+		t.newest = p.pending[p.early-1].newest
+	}
+	p.early++
+	switch r := s.find(t.key); {
+	case !r.deleted():
+	case r.version() != t.version: // deleted again, or restored from a snapshot
+		p.pending = append(p.pending, tombstone{key: t.key, version: r.version()})
+	default:
+		t.newest = max(t.newest, t.version)
+		s.addTombstone(&p.runs, t.key)
+		if p.log != nil && !s.inEverySnapshot(t.version) {
+			p.log.Early = max(p.log.Early, t.version)
 		}
 	}
 }
 
+// firstLacked returns a key of [lo, hi] below which snapshot v has all of the range's tombstones that are in runs.
+func (p *purged) firstLacked(lo, hi txnproto.Key, v txnproto.Version) txnproto.Key {
+	if v != 0 && v < p.newest {
+		return lo
+	}
+	for i := p.early - 1; v != 0 && i >= 0 && p.pending[i].newest > v; i-- {
+		if k := p.pending[i].key; k >= lo {
+			hi = min(hi, k)
+		}
+	}
+	return hi
+}
+
 // scanUnpurged is Scan without the long runs of old tombstones. It appends a Purged row to
 // omitted for each.
-func (s *Store) scanUnpurged(lo, hi txnproto.Key, v txnproto.Version, rows, omitted []txnproto.Row) (_, _ []txnproto.Row) {
-	if s.purged.runs.firstByLast.Len() == 0 || v != 0 && v < s.purged.newest {
-		return s.Scan(lo, hi, v, rows), omitted
+func (s *Store) scanUnpurged(lo, end txnproto.Key, v txnproto.Version, rows, omitted []txnproto.Row) (_, _ []txnproto.Row) {
+	if s.purged.runs.firstByLast.Len() == 0 {
+		return s.Scan(lo, end, v, rows), omitted
 	}
+	hi := s.purged.firstLacked(lo, end, v)
 	for lo < hi {
 		walked, resume := 0, hi
 		for k := range s.keys(lo, hi) {
@@ -80,7 +129,7 @@ func (s *Store) scanUnpurged(lo, hi txnproto.Key, v txnproto.Version, rows, omit
 		}
 		lo = resume
 	}
-	return rows, omitted
+	return s.Scan(hi, end, v, rows), omitted
 }
 
 // Watermark is the highest that was passed to Collect.

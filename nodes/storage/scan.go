@@ -70,10 +70,18 @@ func CountExisting(rows []txnproto.Row) (n uint32) {
 
 // ScanOp appends the committed rows of a scan, and returns the placeholders of those it omits.
 func ScanOp(store *Store, op *txnproto.Op, rows []txnproto.Row) (_, omitted []txnproto.Row) {
-	if !op.SQL.Has(txnproto.OmitPurged) {
-		return store.Scan(op.Key, op.End, op.Snapshot, rows), nil
+	from := len(rows)
+	if op.SQL.Has(txnproto.OmitPurged) {
+		rows, omitted = store.scanUnpurged(op.Key, op.End, op.Snapshot, rows, nil)
+	} else {
+		rows = store.Scan(op.Key, op.End, op.Snapshot, rows)
 	}
-	return store.scanUnpurged(op.Key, op.End, op.Snapshot, rows, nil)
+	for i := from; i < len(rows) && op.Snapshot != 0 && store.tombstones > 0; i++ {
+		if rows[i].Exists && store.find(rows[i].Key).deleted() {
+			store.revived++
+		}
+	}
+	return rows, omitted
 }
 
 // SearchRows is a binary search for k in rows, which are sorted.

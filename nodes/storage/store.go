@@ -44,7 +44,9 @@ type Store struct {
 	garbageAt    int              // index of the first that is not yet collected
 	watermark    txnproto.Version // the highest passed to Collect
 	old, peakOld int              // number of old versions
-	skipped      uint64           // versions that reads have skipped; see TakeSteps
+	dead         deadRows
+	skipped      uint64 // versions and dead rows that reads have passed; see TakeWork
+	revived      uint64 // deleted rows that scans of older snapshots have returned; see TakeWork
 
 	tombstones    int // rows whose newest version is a deletion
 	tombstoneRuns tombstoneRuns
@@ -157,7 +159,9 @@ func Read(s *Store, row *txnproto.Row, v txnproto.Version) {
 				row.Value, row.Version, row.Exists = o.value, o.version, !o.deleted
 				return
 			}
-			s.skipped++
+			if !s.dead.updates { // else PassDead counts the whole chain
+				s.skipped++
+			}
 		}
 	}
 	if s.hasInitial(row.Key) {
@@ -177,6 +181,9 @@ func (s *Store) Install(p *txnproto.Put, v txnproto.Version) txnproto.Version {
 		}
 	}
 	v = s.installAt(at, p, v)
+	if existed := !isNew && !wasDeleted; existed && (p.Deleted || s.dead.updates) && s.versioning.KeepsOld() {
+		s.dead.queue = append(s.dead.queue, deadRow{p.Key, v})
+	}
 	switch {
 	case r.deleted() && !wasDeleted:
 		s.addTombstone(&s.tombstoneRuns, p.Key)
@@ -278,11 +285,16 @@ func (s *Store) countOld(d int) {
 	s.peakOld = max(s.peakOld, s.old)
 }
 
+// longChain is the length above which Collect gives up a chain's memory instead of moving its versions, which would take
+// quadratic time at the end of a long snapshot.
+const longChain = 256
+
 // Collect drops the versions that no reader at watermark or later can see, in
 // the order in which they were superseded. All replicas are told the same
 // watermarks by the log.
 func (s *Store) Collect(watermark txnproto.Version) {
 	s.watermark = max(s.watermark, watermark)
+	PurgeDead(s, watermark)
 	for s.garbageAt < len(s.garbage) {
 		g := s.garbage[s.garbageAt]
 		if g.by > watermark {
@@ -294,7 +306,11 @@ func (s *Store) Collect(watermark txnproto.Version) {
 		chain := s.chains[i]
 		for j := range chain {
 			if chain[j].version == g.version {
-				s.chains[i] = append(chain[:j], chain[j+1:]...)
+				if j == 0 && len(chain) > longChain {
+					s.chains[i] = chain[1:]
+				} else {
+					s.chains[i] = append(chain[:j], chain[j+1:]...)
+				}
 				s.countOld(-1)
 				break
 			}
@@ -414,11 +430,12 @@ func Versioning(s *Store) txnproto.Versioning { return s.versioning }
 // OldVersions returns the current and the peak number of superseded versions.
 func OldVersions(s *Store) (now, peak int) { return s.old, s.peakOld }
 
-// TakeSteps returns how many versions reads have skipped since the last call.
-func TakeSteps(s *Store) uint64 {
-	n := s.skipped
-	s.skipped = 0
-	return n
+// TakeWork returns the work of reads since the last call that EstimateRows cannot foresee: the versions and dead rows
+// that they have passed, and the rows that scans have returned although they are deleted by now.
+func TakeWork(s *Store) (steps, rows uint64) {
+	steps, rows = s.skipped, s.revived
+	s.skipped, s.revived = 0, 0
+	return steps, rows
 }
 
 // Written yields the rows written since the start, deleted ones included, in no particular order.

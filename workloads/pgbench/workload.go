@@ -141,8 +141,10 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 			}
 		case sleeps:
 			d := time.Duration(float64(c.value(&evaluation{s.variables, tx.Rand()}).Float() * float64(c.unit)))
-			if d > 0 {
+			if d > 0 && s.session.HoldsSnapshot() {
 				tx.Think(d)
+			} else if d > 0 {
+				tx.Idle(d)
 			}
 			s.at++
 			if !s.session.Open() {

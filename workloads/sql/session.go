@@ -66,6 +66,9 @@ func (s *Session) Level(first *Statement) txnproto.Level { return s.current().Le
 // Open reports whether the session is in a transaction block.
 func (s *Session) Open() bool { return s.state.Open() }
 
+// HoldsSnapshot reports whether the session, between two statements, keeps a server from removing dead rows.
+func (s *Session) HoldsSnapshot() bool { return s.current().HoldsSnapshot() }
+
 // Failed reports whether an error has aborted the transaction, and the client has not yet rolled it back.
 func (s *Session) Failed() bool { return s.state.Failed() }
 

@@ -39,6 +39,7 @@ type cpuAccount struct {
 
 	stages   []runningStage // those that this leader has used
 	turnWork time.Duration  // of turns not yet given to the CPU
+	scanWork time.Duration  // of scanned rows, not yet given to the CPU; see storage.TakeWork
 
 	reconnaissance []reconnaissanceCost // by client
 	// messages has the CPU time of the messages of a leaderless protocol, whose attempts may have no branch here.
@@ -69,6 +70,9 @@ func (a *cpuAccount) chargeController(b *branch) {
 	h, counted, charged := a.h, a.counted, a.charged
 	d := time.Duration(counted.Checks-charged.Checks)*h.c.cfg.CPUCheck + time.Duration(counted.Steps-charged.Steps)*h.c.cfg.CPUStep
 	*charged = *counted
+	d += a.scanWork
+	h.node.Work.ScanCPU += a.scanWork
+	a.scanWork = 0
 	if d == 0 {
 		return
 	}
@@ -83,8 +87,10 @@ func (a *cpuAccount) chargeController(b *branch) {
 
 // collectWork adds the store's work to the controller's, and reports whether any is not yet charged.
 func (a *cpuAccount) collectWork() bool {
-	a.counted.Steps += storage.TakeSteps(a.h.machine.Store)
-	return *a.counted != *a.charged || a.turnWork != 0
+	steps, rows := storage.TakeWork(a.h.machine.Store)
+	a.counted.Steps += steps
+	a.scanWork += time.Duration(rows) * a.h.c.cfg.CPURow
+	return *a.counted != *a.charged || a.turnWork != 0 || a.scanWork != 0
 }
 
 // inStage appends a turn with the given number of checks to a stage.

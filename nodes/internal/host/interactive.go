@@ -275,6 +275,9 @@ func (x *interactive) finish(b *branch, o txnproto.Outcome) {
 	if x.h.latches != nil {
 		x.h.latches.onFinish(b, o)
 	}
+	if purges := &x.h.c.Purges; o == txnproto.Committed && len(b.tx.Puts) > 0 && txnproto.Version(b.tx.TS) < purges.Early {
+		purges.Outlived = true
+	}
 	x.h.ctl.Finish(&b.tx, o)
 	x.h.cpu.chargeController(b)
 }

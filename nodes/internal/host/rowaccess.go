@@ -14,6 +14,7 @@ import (
 type rowAccess struct {
 	h          *Host
 	visibility visibility
+	dead       deadRowCost
 	observer   txnproto.OpObserver // the controller, if it is one; else nil
 	rowRead    [1]txnproto.Row     // scratch space of notifyObserver
 }
@@ -61,6 +62,7 @@ func (r *rowAccess) execute(b *branch, m *wire.Message) bool {
 	} else if !r.accessRow(b, op, &m.Result.Row) {
 		return false
 	}
+	r.dead.charge(op)
 	if op.SQL.Has(txnproto.Dirty) {
 		r.readDirty(b, op, &m.Result)
 	}
@@ -146,12 +148,17 @@ func (r *rowAccess) scan(b *branch, m *wire.Message, from int) {
 		own := txnproto.Row{Key: p.Key, Value: p.Value, Exists: !p.Deleted, Own: true}
 		rows = storage.Overlay(rows, own)
 	}
+	m.Result.Rows = append(all[:from], h.c.withPlaceholders(rows, omitted)...)
+}
+
+// withPlaceholders inserts the placeholders of the tombstones that a scan has omitted among its rows.
+func (c *Shared) withPlaceholders(rows, omitted []txnproto.Row) []txnproto.Row {
 	for _, run := range omitted {
-		h.c.Purges.Omitted = true
+		c.Purges.Omitted = true
 		at, _ := storage.SearchRows(rows, run.Key)
 		rows = slices.Insert(rows, at, run)
 	}
-	m.Result.Rows = append(all[:from], rows...)
+	return rows
 }
 
 // readDirty lays the other branches' uncommitted writes over the result of a read or scan. Their

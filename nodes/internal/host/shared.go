@@ -71,6 +71,7 @@ type clients interface {
 	NewTS() txnproto.Timestamp
 	NewestTS() txnproto.Timestamp
 	OldestTS() txnproto.Timestamp
+	OldestHeldTS() txnproto.Timestamp
 	NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.Timestamp
 	Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration
 }

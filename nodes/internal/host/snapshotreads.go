@@ -104,14 +104,19 @@ func (c *Shared) ReadSnapshot(node *hardware.Server, store *storage.Store, m *wi
 			if op.Limit != 0 {
 				storage.LimitScan(store, &m.Op, m.Result.Rows)
 			}
-			m.Result.Rows = store.Scan(op.Key, op.End, op.Snapshot, m.Result.Rows)
+			from := len(m.Result.Rows)
+			rows, omitted := storage.ScanOp(store, op, m.Result.Rows)
+			m.Result.Rows = append(rows[:from], c.withPlaceholders(rows[from:], omitted)...)
+			storage.PassDead(store, op)
 		case txnproto.Begin, txnproto.RollbackTo:
 		default:
 			panic(fmt.Sprintf("nodes: at %v: %v was declared read-only, but asks to %v key %d", c.loop.Now(), m.Tx.ID, op.Kind, op.Key))
 		}
 	}
 	node.Work.UsefulCPU += m.Bill()
-	if d := time.Duration(storage.TakeSteps(store)) * c.cfg.CPUStep; d > 0 {
+	steps, rows := storage.TakeWork(store)
+	node.Work.ScanCPU += time.Duration(rows) * c.cfg.CPURow
+	if d := time.Duration(steps)*c.cfg.CPUStep + time.Duration(rows)*c.cfg.CPURow; d > 0 {
 		node.Work.UsefulCPU += d
 		node.SubmitControllerCPU(d)
 		node.ExtendSendDelay(d)

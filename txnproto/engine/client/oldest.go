@@ -9,13 +9,20 @@ import (
 // attempts. The result is the timestamp of the oldest running attempt or, if no attempt is running, the newest
 // timestamp drawn. With timestamps from clocks, the result is also no later than the reading of the slowest
 // possible clock.
-func (c *Clients) OldestTS() txnproto.Timestamp {
+func (c *Clients) OldestTS() txnproto.Timestamp { return c.oldestTS(true) }
+
+// OldestHeldTS is OldestTS without the attempts that are pausing with no snapshot; see txnproto.Action.Idle.
+func (c *Clients) OldestHeldTS() txnproto.Timestamp { return c.oldestTS(false) }
+
+func (c *Clients) oldestTS(withIdle bool) txnproto.Timestamp {
 	oldest := c.earliestNextTS()
 	for id, ts := range c.startTS {
 		if ts >= oldest {
 			continue
 		}
-		if s := c.sessions[id]; s.state.inAttempt() && s.tx.TS < oldest && !awaitsOnlyOutcome(s) {
+		s := c.sessions[id]
+		ignored := !withIdle && s.state == stateThink && s.attempt.act.Idle
+		if !ignored && s.state.inAttempt() && s.tx.TS < oldest && !awaitsOnlyOutcome(s) {
 			oldest = s.tx.TS
 		}
 	}

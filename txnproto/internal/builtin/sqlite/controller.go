@@ -221,6 +221,10 @@ func (c *controller) OldestRead() txnproto.Version {
 	return oldest
 }
 
+// PurgeHorizon tells the host that a search passes no deleted rows. SQLite keeps old pages for its snapshots, and removes
+// a row from the current page at once.
+func (c *controller) PurgeHorizon() txnproto.Version { return ^txnproto.Version(0) }
+
 // String shows who holds what, for people.
 func (c *controller) String() string { return c.Describe(nil) }
 

@@ -38,6 +38,8 @@ func (d *Catalog) SetSemantics(s *expr.Semantics) { d.Semantics, d.Times.Verbati
 type rangeOwner struct {
 	Table *Table
 	Index *Index // nil for the rows of the table
+	// ManyDeleted is set once a scan of the range has returned many tombstones; see exec.Accessor.Scan.
+	ManyDeleted bool
 }
 
 // Table returns the table with the given name, or nil.

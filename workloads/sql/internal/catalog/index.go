@@ -61,7 +61,7 @@ func (d *Catalog) AllocateRange(t *Table, x *Index, rows bool) {
 		diag.Raise(diag.NotSupported, "more than the limit of %d tables and indexes", MaxRanges)
 	}
 	x.RangeID, x.fold = len(d.Ranges), d.Semantics.Fold
-	r := rangeOwner{t, x}
+	r := rangeOwner{Table: t, Index: x}
 	if rows {
 		r.Index = nil
 	}

@@ -48,6 +48,9 @@ func (a *Accessor) Try(given txnproto.Op) *txnproto.Result {
 	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !a.run.Session.wrote {
 		a.run.Session.writtenKey, a.run.Session.wrote = op.Key, true
 	}
+	if op.Kind.Writes() || op.Kind == txnproto.ReadForUpdate && op.Named == txnproto.NotNamed {
+		a.run.Session.Txn.hasID = true
+	}
 	if op.Limit != 0 || op.SQL.Has(txnproto.Backward) {
 		op.SQL |= txnproto.OmitPurged
 	}
@@ -146,6 +149,11 @@ func (a *Accessor) ReadRange(keys rowstore.KeyRange, wanted int, lock *plan.RowL
 // MaxBatch is the maximum number of rows that one scan operation requests.
 const MaxBatch = 1 << 16
 
+// maxTombstones is how many tombstones a scan without a limit may return, before the later scans of its table or index omit
+// the old ones too. Until then, the checks of reads and of isolation see every deleted row. From then on, the memory of the
+// history no longer grows quadratically.
+const maxTombstones = 256
+
 // Scan yields the rows of a key range, which it reads in batches of growing size. If the comparison function order is
 // not nil, each batch is sorted with it.
 func (a *Accessor) Scan(op txnproto.Op, keys rowstore.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
@@ -157,12 +165,19 @@ func (a *Accessor) Scan(op txnproto.Op, keys rowstore.KeyRange, wanted int, orde
 	}
 	for keys.First < keys.End {
 		op.Key, op.End, op.Limit = keys.First, keys.End, uint32(wanted)
+		owner := &a.db.Ranges[op.Key>>catalog.OffsetBits]
+		if owner.ManyDeleted {
+			op.SQL |= txnproto.OmitPurged
+		}
 		rows := slices.Clone(a.Do(op).Rows) // the store reuses the slice for its next operation
 		if a.Scanned = int64(len(rows)); len(rows) == 0 {
 			break
 		}
 		keys.First = rows[len(rows)-1].Key + 1
 		rows = slices.DeleteFunc(a.withHidden(rows), func(row txnproto.Row) bool { return !row.Exists })
+		if a.Scanned-int64(len(rows)) > maxTombstones {
+			owner.ManyDeleted = true
+		}
 		if order != nil {
 			slices.SortStableFunc(rows, order)
 		}

@@ -82,6 +82,7 @@ type txnState struct {
 	Locked     []txnproto.Key // rows that the transaction has locked
 	Hidden     []txnproto.Row // rows of its snapshot that its own inserts hide
 	dirtyPages bool           // the transaction has modified a database page
+	hasID      bool           // it has locked or written a row
 }
 
 type savepoint struct {
@@ -115,6 +116,13 @@ func (s *Session) Seed(rand rng.Stream) { s.rand = rand }
 
 // Open reports whether the session is in a transaction block.
 func (s *Session) Open() bool { return s.open }
+
+// HoldsSnapshot reports whether the session, between two statements, keeps a server from removing dead rows. At read
+// committed it has no snapshot then. But once it has locked or written a row, its transaction ID has the same effect.
+func (s *Session) HoldsSnapshot() bool {
+	p := s.db.Protocol
+	return s.open && s.hasRun && (s.Txn.hasID || p == nil || p.PromisedTo(s.Level(nil), s.db.Params) != "read-committed")
+}
 
 // Autocommit reports whether a statement outside a transaction commits by itself.
 func (s *Session) Autocommit() bool { return !s.autocommitOff }

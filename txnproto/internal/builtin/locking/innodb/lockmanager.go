@@ -79,9 +79,17 @@ func (m *lockManager) lock(t *txnState, k txnproto.Key, mode lockmgr.Mode, e ext
 	return p
 }
 
+// deletedRecordSteps is the cost of locking a delete-marked record that a scan passes. InnoDB only sets a bit in the lock
+// that it already has on the page. MariaDB takes about three times as long for the record as without a lock, which is one step.
+const deletedRecordSteps = 2
+
 // request checks a lock for conflicts, and enqueues it if t must wait. It does not grant the lock.
 func (m *lockManager) request(t *txnState, k txnproto.Key, mode lockmgr.Mode, e extent) progress {
-	m.work.Checks++
+	if t.op.Kind == txnproto.Scan && !isSupremum(k) && !m.host.Store().Present(k) && m.table.uncommittedWrite(k) == nil {
+		m.work.Steps += deletedRecordSteps
+	} else {
+		m.work.Checks++
+	}
 	r := recordLock{txn: t, key: k, mode: mode, extent: e}
 	blocker := m.table.firstBlocker(m.table.queue(k), &r)
 	switch {

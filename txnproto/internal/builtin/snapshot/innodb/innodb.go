@@ -132,6 +132,9 @@ func (c *controller) changedSinceView(tx *txnproto.Txn, k txnproto.Key) bool {
 	return view != 0 && c.Host.Store().Get(k).Version > view
 }
 
+// PurgeHorizon tells the host which deleted records a search no longer passes. Only read views hold back purge.
+func (c *controller) PurgeHorizon() txnproto.Version { return txnproto.Version(c.views.oldest()) }
+
 func (c *controller) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 	*c.views.of(tx) = txnViews{} // close the read views first, so that they do not hold back purge
 	c.Engine.Finish(tx, o)

@@ -238,6 +238,9 @@ func (c *controller) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 	}
 }
 
+// KeepsVersionsInHeap tells the host that an update leaves a dead row, as a delete does.
+func (c *controller) KeepsVersionsInHeap() {}
+
 func (c *controller) RollbackTo(tx *txnproto.Txn, save int) {
 	if c.txns.of(tx).sql != nil {
 		c.rows.rollbackTo(tx, save)
