@@ -40,22 +40,24 @@ const onALine = "network=rtt:a=0/20/100;b=20/0/80;c=100/80/0 replication=none re
 
 func TestLatencyOfPlacements(t *testing.T) {
 	const toEachHome = (20 + 0 + 80) / 3.0 // from b
-	const homed = "logic=node client-zones=b clients=3 workload-param=txn-shards=1 "
+	const homed = "logic=node leaders=any client-zones=b clients=3 workload-param=txn-shards=1 "
 	const openLoop = "rate=20 clients=30 requests=600 "
 	for settings, want := range map[string]float64{
-		"logic=node leaders=c client-zones=a":                                        100,
-		"logic=node leaders=c client-zones=a workload=bank":                          100,
-		"logic=node leaders=c client-zones=a protocol=occ":                           100,
-		"logic=node workload-param=foreign-home=1 client-zones=b":                    (20 + 80) / 2,
-		"logic=node shards=1 machines=3 client-zones=b":                              20,
-		homed + "per-client=40":                                                      toEachHome,
-		homed + "per-client=40 workload=bank":                                        toEachHome,
-		homed + "per-client=40 workload=smallbank":                                   toEachHome,
-		"logic=node client-zones=b workload=tpcc workload-param=warehouses=1 rate=2": 20,
-		homed + "clients=1":                                                          toEachHome,
-		homed + openLoop:                                                             toEachHome,
-		homed + openLoop + "workload=smallbank":                                      toEachHome,
-		"client-zones=c workload-param=multi-home=0 ops=2 protocol=tidb":             0, // the oracle is in c too
+		"logic=node leaders=c client-zones=a":                                                    100,
+		"logic=node leaders=c client-zones=a workload=bank":                                      100,
+		"logic=node leaders=c client-zones=a protocol=occ":                                       100,
+		"logic=node workload-param=foreign-home=1 client-zones=b":                                (20 + 80) / 2,
+		"logic=node client-zones=c":                                                              0,  // the leaders follow the clients,
+		"logic=node machines=2 client-zones=c":                                                   80, // as far as there are nodes
+		"logic=node shards=1 machines=3 leaders=any client-zones=b":                              20,
+		homed + "per-client=40":                                                                  toEachHome,
+		homed + "per-client=40 workload=bank":                                                    toEachHome,
+		homed + "per-client=40 workload=smallbank":                                               toEachHome,
+		"logic=node leaders=any client-zones=b workload=tpcc workload-param=warehouses=1 rate=2": 20,
+		homed + "clients=1":                                                                      toEachHome,
+		homed + openLoop:                                                                         toEachHome,
+		homed + openLoop + "workload=smallbank":                                                  toEachHome,
+		"client-zones=c workload-param=multi-home=0 ops=2 protocol=tidb":                         0, // the oracle is in c too
 	} {
 		if got := meanMS(runLine(t, onALine+settings)); math.Abs(got-want) > 2+0.1*want {
 			t.Errorf("%s: the mean latency is %.1f ms, want %.1f ms", settings, got, want)

@@ -57,8 +57,12 @@ func aloneSpec(s *spec.Run, zone string) spec.Run {
 	p := s.Clone()
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
 	p.Priority, p.ClientZones = "", zone
-	if g, _ := s.Geography(); g != nil && s.Uses("ordering-zone") { // it must not follow the client
-		l, _ := s.Zones()
+	// Neither the leaders nor the global ordering may follow the one client.
+	l, _ := s.Zones()
+	if !l.IgnoreZones && s.Leaders != "" {
+		p.Leaders = l.LeadersSetting()
+	}
+	if g, _ := s.Geography(); g != nil && s.Uses("ordering-zone") {
 		p.OrderingZone = l.Names[g.Ordering]
 	}
 	p.DedicatedClients = false // the one client must run every class

@@ -216,7 +216,7 @@ func otherZones(f *Field, r *Run) []Alternative {
 	all := listed(l.Names[0])(f, r)
 	switch {
 	case f.Name == "leaders":
-	case namesZones(r.Leaders) && r.Leaders != byNode:
+	case namesZones(r.Leaders) && r.Leaders != byNode && r.Leaders != nearClients:
 		all = append(all, f.alternative(r, r.Leaders))
 	default:
 		all = append(all, f.alternative(r, l.Names[0], Change{Setting: "leaders", Value: l.Names[0]}))

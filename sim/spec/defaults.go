@@ -137,6 +137,9 @@ func (d defaults) complete(r *Run) error {
 	}
 	d.upgrade.applySettings(r)
 	d.chooseBackoffMax(r)
+	if !d.given.has("leaders") && r.impliedDefault("leaders") != "" { // a sweep chooses the clients' zones later
+		d.setAgain("leaders", r)
+	}
 	d.coverHotSet(r)
 	d.chooseAddClients(r)
 	d.chooseExtension(r)

@@ -102,7 +102,7 @@ func (c *compatibility) checkFullReplication() error {
 		return c.incompatible("logic", "protocol", "executes stored procedures in every zone under full replication", "node")
 	case r.Workload == pgbench.Name:
 		return c.incompatible("workload", "protocol", "has no SQL layer under full replication", "another workload")
-	case r.Leaders != "" && r.Leaders != zones.Any:
+	case r.Leaders != "" && r.Leaders != zones.Any && r.Leaders != nearClients:
 		return c.incompatibleWanting("leaders", "protocol", "has leaders in every zone under full replication",
 			message.Sprintf("%s, and perhaps %v", zones.Any, message.Setting("ordering-zone")))
 	}

@@ -79,6 +79,7 @@ var impliedBy = map[string][]string{
 	backoffMaxName:     {"backoff", networkName, regionsName, "region-delay"},
 	admissionOrderName: {"priority"},
 	maxOpenName:        {"clients"},
+	"leaders":          {clientZonesName},
 }
 
 // mayImply reports whether the given settings can change the default of another.
@@ -112,6 +113,10 @@ func (r *Run) impliedDefault(setting string) string {
 	case maxOpenName:
 		if limit := openLimitFor(r.Clients); r.Rate > 0 && limit > baseMaxOpen {
 			return strconv.Itoa(limit)
+		}
+	case "leaders":
+		if namesZones(r.ClientZones) {
+			return nearClients
 		}
 	case admissionOrderName:
 		if hasQueue := r.MPL > 0 || r.Rate > 0; hasQueue && r.Priority != "" && r.Priority != noPriorities {

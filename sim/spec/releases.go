@@ -11,6 +11,7 @@ import (
 	"interleave/internal/base/registry"
 	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
+	"interleave/internal/base/zones"
 	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -153,6 +154,7 @@ var releases = []release{{
 		{"innodb.innodb_snapshot_isolation", "true", nil},
 		{"sqlite.foreign_keys", "true", nil},
 		{"ordering-zone", firstZone, nil},
+		{"leaders", zones.Any, hasImplied("leaders")},
 	},
 }, {
 	version: "0.13.0",

@@ -12,14 +12,16 @@ import (
 	"interleave/internal/kernel/netsim"
 )
 
-// byNode is the value of the setting leaders that places leaders by node number and ignores zones. A
-// zone with the same name takes precedence.
-const byNode = "by-node"
+// These values of the setting leaders name no zone, unless the network has one of that name.
+const (
+	byNode      = "by-node"      // places leaders by node number, and ignores zones
+	nearClients = "near-clients" // the default if client-zones names zones; see zones.Layout.NearClients
+)
 
 func leadersField() Field {
 	return zoneList(Field{
 		Name: "leaders", Want: "zone names joined by +, or " + zones.Any,
-		Help: "zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; by-node: spread by node number alone)",
+		Help: "zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; near-clients: in the zones nearest to the clients, the default with --client-zones; by-node: spread by node number alone)",
 	}, func(s string) string { return zones.ParseList(s).String() }, func(r *Run) *string { return &r.Leaders })
 }
 
@@ -74,7 +76,8 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	if r.Followers != followersNext && r.Leaders != byNode {
 		l.RoundTrip = roundTrips(&net)
 	}
-	if l.IgnoreZones = r.Leaders == byNode && !slices.Contains(l.Names, byNode); !l.IgnoreZones && namesZones(r.Leaders) {
+	is := func(keyword string) bool { return r.Leaders == keyword && !slices.Contains(l.Names, keyword) }
+	if l.IgnoreZones = is(byNode); !l.IgnoreZones && !is(nearClients) && namesZones(r.Leaders) {
 		if l.Leaders, err = findZones("leaders", zones.ParseList(r.Leaders), l.Names); err != nil {
 			return nil, err
 		}
@@ -98,6 +101,9 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	}
 	if clients.Weights != nil {
 		l.Weighted = zones.Apportion(l.Clients, clients.Weights)
+	}
+	if is(nearClients) && !r.needsShardPerZone() && !r.FullyReplicated() {
+		l.Leaders = l.NearClients(roundTrips(&net))
 	}
 	return l, nil
 }

@@ -94,12 +94,45 @@ func (l *Layout) Primaries(shards int, roundTrip func(a, b int) time.Duration) [
 		withLeaders = append(withLeaders, l.OfNode(replicas[0]))
 	}
 	slices.Sort(withLeaders)
-	var role Role
+	return Nearest(slices.Compact(withLeaders), itself, l.servingClients(), roundTrip)
+}
+
+func itself(zone int) int { return zone }
+
+func (l *Layout) servingClients() (role Role) {
 	for client := range l.Cycle() {
 		role.Callers = append(role.Callers, l.OfClient(client))
 	}
-	return Nearest(slices.Compact(withLeaders), func(zone int) int { return zone }, role, roundTrip)
+	return role
+}
+
+// NearClients returns a value for Leaders: for each zone of Clients, the nearest that has a node. The one that is nearest to
+// all clients is first. It returns nil if that would leave out no zone with a node.
+func (l *Layout) NearClients(roundTrip func(a, b int) time.Duration) (near []int) {
+	withNodes := make([]int, l.ZonesWithNodes())
+	for zone := range withNodes {
+		withNodes[zone] = zone
+	}
+	for _, zone := range l.Clients {
+		if z := Nearest(slices.Clone(withNodes), itself, Role{Callers: []int{zone}}, roundTrip)[0]; !slices.Contains(near, z) {
+			near = append(near, z)
+		}
+	}
+	if near == nil || len(near) == len(withNodes) {
+		return nil
+	}
+	central := slices.Index(near, Nearest(slices.Clone(near), itself, l.servingClients(), roundTrip)[0])
+	return slices.Concat(near[central:], near[:central])
 }
 
 // Preferred reports whether a node is in a zone that is preferred for leaders.
 func (l *Layout) Preferred(node int) bool { return slices.Contains(l.Leaders, l.OfNode(node)) }
+
+// LeadersSetting returns Leaders as a value of the setting leaders.
+func (l *Layout) LeadersSetting() string {
+	var list List
+	for _, zone := range l.Leaders {
+		list.Names = append(list.Names, l.Names[zone])
+	}
+	return cmp.Or(list.String(), Any)
+}

@@ -45,9 +45,10 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 		return !splits(setting, []string{"protocol"}, s.Results)
 	case setting == "admission": // it applies only to stored procedures
 		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
-	case setting == "leaders": // as a default, by-node is only in the runs whose placement it changes
-		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
-			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
+	case setting == "leaders": // as defaults, by-node and near-clients are only in the runs whose placement they can change
+		defaults := []string{zones.Any, "by-node", "near-clients"}
+		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return !slices.Contains(defaults, r.Setting(setting)) }) &&
+			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network", "client-zones"}, s.Results)
 	case setting == "followers" || setting == "loss-recovery" || setting == "retransmit-timeout": // only some networks use them
 		return s.variesOnlyWhereUnused(row)
 	case setting == "shorten" || setting == "add-clients" || setting == "stopping-rule": // only runs with certain lengths and loads use them
