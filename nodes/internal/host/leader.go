@@ -46,6 +46,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	h.batches = batchLog{h: h}
 	h.env = commitEnv{h: h, commitLog: commitLog{h: h}}
 	h.assemble()
+	h.rows.dead = newDeadRowCost(h)
 	return leader
 }
 

@@ -98,7 +98,6 @@ func (h *Host) assemble() {
 		panic("nodes: unknown execution mode")
 	}
 	h.c.LostMethods = wrapping.Lost(h.ctl)
-	h.rows.dead = newDeadRowCost(h)
 	h.rows.observer, _ = txnproto.As[txnproto.OpObserver](h.ctl)
 	h.role = h.c.commit.New(&h.env)
 
