@@ -148,17 +148,12 @@ func (r *rowAccess) scan(b *branch, m *wire.Message, from int) {
 		own := txnproto.Row{Key: p.Key, Value: p.Value, Exists: !p.Deleted, Own: true}
 		rows = storage.Overlay(rows, own)
 	}
-	m.Result.Rows = append(all[:from], h.c.withPlaceholders(rows, omitted)...)
-}
-
-// withPlaceholders inserts the placeholders of the tombstones that a scan has omitted among its rows.
-func (c *Shared) withPlaceholders(rows, omitted []txnproto.Row) []txnproto.Row {
 	for _, run := range omitted {
-		c.Purges.Omitted = true
+		h.c.Purges.Omitted = true
 		at, _ := storage.SearchRows(rows, run.Key)
 		rows = slices.Insert(rows, at, run)
 	}
-	return rows
+	m.Result.Rows = append(all[:from], rows...)
 }
 
 // readDirty lays the other branches' uncommitted writes over the result of a read or scan. Their

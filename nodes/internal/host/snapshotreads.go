@@ -104,9 +104,7 @@ func (c *Shared) ReadSnapshot(node *hardware.Server, store *storage.Store, m *wi
 			if op.Limit != 0 {
 				storage.LimitScan(store, &m.Op, m.Result.Rows)
 			}
-			from := len(m.Result.Rows)
-			rows, omitted := storage.ScanOp(store, op, m.Result.Rows)
-			m.Result.Rows = append(rows[:from], c.withPlaceholders(rows[from:], omitted)...)
+			m.Result.Rows, _ = storage.ScanOp(store, op, m.Result.Rows) // only SQL omits rows, and it reads at leaders
 			storage.PassDead(store, op)
 		case txnproto.Begin, txnproto.RollbackTo:
 		default:
