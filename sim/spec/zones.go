@@ -21,7 +21,7 @@ const (
 func leadersField() Field {
 	return zoneList(Field{
 		Name: "leaders", Want: "zone names joined by +, or " + zones.Any,
-		Help: "zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; near-clients: in the zones nearest to the clients, the default with --client-zones; by-node: spread by node number alone)",
+		Help: "zones of the shards' leaders, joined by +; leaders return there after a fault (any: spread over the zones, with no return; near-clients: in the zones of the clients or the nearest, the default if client zones are given; by-node: spread by node number alone)",
 	}, func(s string) string { return zones.ParseList(s).String() }, func(r *Run) *string { return &r.Leaders })
 }
 

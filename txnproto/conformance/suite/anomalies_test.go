@@ -44,6 +44,9 @@ func prevented(p *txnproto.Protocol) []history.Kind {
 			kinds = append(kinds, a.Kind)
 		}
 	}
+	if slices.Contains(p.Anomalies, "lost update") { // InnoDB has no read skew of plain reads, but such a cycle can span two rows.
+		possible = append(possible, history.GSingle)
+	}
 	kinds = append(kinds, history.Inconsistent, history.G1a)
 	return slices.DeleteFunc(kinds, func(k history.Kind) bool { return slices.Contains(possible, k) })
 }
