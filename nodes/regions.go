@@ -57,11 +57,11 @@ func (c *Cluster) compareCopies() error {
 // the longest time until a second region had one. REQUIRES: Config.Geography is set.
 func RegionRisk(c *Cluster) (most int, longest time.Duration) { return c.shared.Regions.Risk() }
 
-// CopyProgress is how many transactions a copy has committed since the last ResetStats.
+// CopyProgress is how many transactions a copy has executed since the last ResetStats.
 type CopyProgress struct {
-	Partition     txnproto.ShardID
-	Node          txnproto.NodeID
-	Commits, Most uint64 // at this copy, and at the fastest copy of its partition
+	Partition      txnproto.ShardID
+	Node           txnproto.NodeID
+	Executed, Most uint64 // at this copy, and at the fastest copy of its partition
 }
 
 // ProgressOfCopies lists the running copies, under full replication or a leaderless protocol.
@@ -71,9 +71,9 @@ func ProgressOfCopies(c *Cluster) (all []CopyProgress) {
 		if g == nil || l == nil {
 			continue
 		}
-		p := CopyProgress{Partition: txnproto.ShardID(g.PartitionOf(l.shard)), Node: l.node.hw.ID, Commits: c.shared.Commits(l.shard)}
+		p := CopyProgress{Partition: txnproto.ShardID(g.PartitionOf(l.shard)), Node: l.node.hw.ID, Executed: c.shared.Executed(l.shard)}
 		for _, s := range g.Copies(int(p.Partition)) {
-			p.Most = max(p.Most, c.shared.Commits(s))
+			p.Most = max(p.Most, c.shared.Executed(s))
 		}
 		all = append(all, p)
 	}

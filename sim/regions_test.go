@@ -118,3 +118,17 @@ func TestFullReplicationRefuses(t *testing.T) {
 		}
 	}
 }
+
+// Every region executes all transactions. With 4 ms for each, the regions with one node cannot keep up with region a, which has two.
+func TestOnlyAnOverloadedRegionFallsBehind(t *testing.T) {
+	const common = "distribution=uniform keys=1200 ops=2 clients=90 requests=2000 "
+	for settings, want := range map[string]bool{
+		"protocol=slog workload-param=multi-home=0.5":                                        false,
+		"protocol=detock workload-param=multi-home=0.5":                                      false,
+		"protocol=slog workload-param=multi-home=0 nodes=4 shards=6 cpus=1 cpu-op=2ms rmw=1": true,
+	} {
+		if lag := fullyReplicated(t, common+settings).Evidence().FallingBehind; strings.HasPrefix(lag, "replica") != want {
+			t.Errorf("%s: falling behind is %q, want one: %v", settings, lag, want)
+		}
+	}
+}

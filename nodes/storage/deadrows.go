@@ -34,6 +34,10 @@ type deadRow struct {
 // oldest one, through a HOT chain or an index entry for each, so that even the newest snapshot passes them all.
 func CountUpdatesAsDead(s *Store) { s.dead.updates = true }
 
+// versionsPerStep is how many versions of one row a lookup passes in one step. Most are next to each other in a page, and
+// take PostgreSQL 25 to 65 ns each.
+const versionsPerStep = 3
+
 // HasDead reports whether s retains any dead row.
 func HasDead(s *Store) bool { return s.dead.head < len(s.dead.queue) }
 
@@ -67,7 +71,7 @@ func PassDead(s *Store, op *txnproto.Op) {
 			// A version is purged if the next one is at or before the horizon.
 			chain := s.chainAt(at)
 			purged := sort.Search(len(chain)-1, func(i int) bool { return chain[i+1].version > d.horizon })
-			s.skipped += uint64(len(chain) - purged)
+			s.skipped += uint64(len(chain)-purged+versionsPerStep-1) / versionsPerStep
 		}
 	}
 }

@@ -31,8 +31,8 @@ func TestDeadRowsCountUntilTheyArePurged(t *testing.T) {
 		{scan(0, 30), 1, 2, 6},
 		{scan(0, 30), 4, 1, 3},
 		{scan(0, 30), 8, 0, 0},
-		{readRow5, 0, 0, 3}, // a point read does not count the initial version, which the store does not keep
-		{readRow5, 4, 0, 2},
+		{readRow5, 0, 0, 1}, // three versions, since the store does not keep the initial one
+		{readRow5, 4, 0, 1},
 		{readRow5, 6, 0, 0},
 	} {
 		for updates, want := range map[bool]uint64{false: c.deletes, true: c.withUpdates} {

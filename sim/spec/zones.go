@@ -103,7 +103,7 @@ func (r *Run) Zones() (*zones.Layout, error) {
 		l.Weighted = zones.Apportion(l.Clients, clients.Weights)
 	}
 	if is(nearClients) && !r.needsShardPerZone() && !r.FullyReplicated() {
-		l.Leaders = l.NearClients(roundTrips(&net))
+		l.Leaders = l.NearClients(r.Shards, roundTrips(&net))
 	}
 	return l, nil
 }

@@ -106,16 +106,28 @@ func (l *Layout) servingClients() (role Role) {
 	return role
 }
 
-// NearClients returns a value for Leaders: for each zone of Clients, the nearest that has a node. The one that is nearest to
-// all clients is first. It returns nil if that would leave out no zone with a node.
-func (l *Layout) NearClients(roundTrip func(a, b int) time.Duration) (near []int) {
+// sameRegion is the longest round trip between the availability zones of a region. Gathering leaders in one of them
+// would gain little latency, and lose the CPUs of the others.
+const sameRegion = 5 * time.Millisecond
+
+// NearClients returns a value for Leaders: for each zone of Clients, the nearest region that has nodes. A zone whose weight is
+// too small for one of the shards does not count. The zone that is nearest to all clients is first. NearClients returns nil
+// if it would leave out no zone with a node.
+func (l *Layout) NearClients(shards int, roundTrip func(a, b int) time.Duration) (near []int) {
 	withNodes := make([]int, l.ZonesWithNodes())
 	for zone := range withNodes {
 		withNodes[zone] = zone
 	}
-	for _, zone := range l.Clients {
-		if z := Nearest(slices.Clone(withNodes), itself, Role{Callers: []int{zone}}, roundTrip)[0]; !slices.Contains(near, z) {
-			near = append(near, z)
+	served := l.Clients
+	if l.Weighted != nil {
+		served = l.ClientZones(shards)
+	}
+	for _, zone := range served {
+		nearest := Nearest(slices.Clone(withNodes), itself, Role{Callers: []int{zone}}, roundTrip)[0]
+		for _, z := range withNodes {
+			if (z == nearest || roundTrip(nearest, z) <= sameRegion) && !slices.Contains(near, z) {
+				near = append(near, z)
+			}
 		}
 	}
 	if near == nil || len(near) == len(withNodes) {

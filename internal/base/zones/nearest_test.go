@@ -51,3 +51,24 @@ func TestPrimaries(t *testing.T) {
 		}
 	}
 }
+
+func TestLeadersNearClients(t *testing.T) {
+	at := []time.Duration{0, 2, 50, 100, 130} // on a line, in milliseconds; the last zone has no node
+	roundTrip := func(a, b int) time.Duration { return (at[a] - at[b]).Abs() * time.Millisecond }
+	for _, c := range []struct{ clients, weights, want []int }{
+		{[]int{2}, nil, []int{2}},
+		{[]int{4}, nil, []int{3}},
+		{[]int{1}, nil, []int{1, 0}},
+		{[]int{0, 2, 3}, nil, nil},
+		{[]int{2, 3}, []int{100, 1}, []int{2}},
+		{[]int{2, 3}, []int{1, 2}, []int{3, 2}},
+	} {
+		l := Layout{Names: make([]string, len(at)), Nodes: 4, Clients: c.clients}
+		if c.weights != nil {
+			l.Weighted = Apportion(c.clients, c.weights)
+		}
+		if got := l.NearClients(3, roundTrip); !slices.Equal(got, c.want) {
+			t.Errorf("clients in %v with weights %v: leaders in %v, want %v", c.clients, c.weights, got, c.want)
+		}
+	}
+}

@@ -63,6 +63,7 @@ type branchRecord struct {
 	older    int32                // slot + 1 of the client's next older live branch; 0: none
 	accessed []txnproto.Key       // by single-row operations
 	seed     uint64               // the Key of the latest message about it, from which those of its own messages derive
+	found    txnproto.Key         // the row that its SQL has last searched for, plus one; see deadRowCost
 	waitKey  txnproto.Key         // the row for which it waits, or waited last
 	cpu      time.Duration        // CPU time spent on it here
 }

@@ -145,9 +145,6 @@ func (t *branchTable) free(b *branch, o txnproto.Outcome) {
 	if t.h.traced() {
 		t.h.tracer.onEnd(b, o)
 	}
-	if o == txnproto.Committed {
-		t.h.c.commits[t.h.shard]++
-	}
 	t.h.cpu.closeBranch(b, o)
 	t.resumeDeferred(b)
 	for at := &t.newest[b.tx.Client]; *at != 0; at = &t.slots[*at-1].older {

@@ -39,10 +39,16 @@ func newDeadRowCost(h *Host) deadRowCost {
 }
 
 // charge is called when op has been executed.
-func (d *deadRowCost) charge(op *txnproto.Op) {
+func (d *deadRowCost) charge(b *branch, op *txnproto.Op) {
 	store := d.h.machine.Store
 	if !storage.HasDead(store) || !searches(op) {
 		return
+	}
+	if op.Kind != txnproto.Scan && op.SQL.Has(txnproto.FromSQL) {
+		if b.found == op.Key+1 && !op.SQL.Has(txnproto.IndexScan) { // An upsert reads and locks the row that it has found.
+			return
+		}
+		b.found = op.Key + 1
 	}
 	if now := d.h.Now(); d.horizon != nil && now >= d.nextPurge {
 		storage.PurgeDead(store, d.horizon())

@@ -93,7 +93,8 @@ func (r *Regions) onAcknowledged(txn txnproto.TxnID, at txnproto.ShardID) {
 }
 
 // onEnd records the end of an execution, and forgets the transaction after the last.
-func (r *Regions) onEnd(txn txnproto.TxnID) {
+func (r *Regions) onEnd(txn txnproto.TxnID, at txnproto.ShardID) {
+	r.c.executed[at]++
 	s := r.spreadOf(txn)
 	if s.unfinished--; s.unfinished == 0 {
 		delete(r.open, txn)

@@ -86,4 +86,4 @@ func (r *replicated) onReply(in *commit.Input, result commit.Result, orderWait t
 	}
 }
 
-func (r *replicated) onExecuted(in *commit.Input) { r.h.c.Regions.onEnd(in.Tx.ID) }
+func (r *replicated) onExecuted(in *commit.Input) { r.h.c.Regions.onEnd(in.Tx.ID, r.h.shard) }

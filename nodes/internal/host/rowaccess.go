@@ -62,7 +62,7 @@ func (r *rowAccess) execute(b *branch, m *wire.Message) bool {
 	} else if !r.accessRow(b, op, &m.Result.Row) {
 		return false
 	}
-	r.dead.charge(op)
+	r.dead.charge(b, op)
 	if op.SQL.Has(txnproto.Dirty) {
 		r.readDirty(b, op, &m.Result)
 	}

@@ -107,10 +107,10 @@ type Shared struct {
 	commit  commitProtocol
 	coarse  int // see txnproto.Protocol.Coarse
 
-	commits []uint64                // by shard: its committed branches
-	control []txnproto.ControlStats // by shard
-	charged []txnproto.Work         // by shard: the controller's work that the CPU has been given
-	decided uint64
+	executed []uint64                // by copy; see Executed
+	control  []txnproto.ControlStats // by shard
+	charged  []txnproto.Work         // by shard: the controller's work that the CPU has been given
+	decided  uint64
 
 	flushTimes flushTimes
 
@@ -130,7 +130,7 @@ func NewShared(cfg Config, loop *event.Loop, pool *wire.Pool) *Shared {
 		cfg: cfg, loop: loop, pool: pool, controlKey: cfg.Seed.Key("control"),
 		commit:  commitProtocol{Protocol: cfg.Commit, shards: cfg.Shards},
 		control: make([]txnproto.ControlStats, cfg.Shards), charged: make([]txnproto.Work, cfg.Shards),
-		exposed: make([]txnproto.Version, cfg.Shards), takenBack: map[branchID]bool{}, commits: make([]uint64, cfg.Shards),
+		exposed: make([]txnproto.Version, cfg.Shards), takenBack: map[branchID]bool{}, executed: make([]uint64, cfg.Shards),
 	}
 	c.commit.setting = commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle)
 	c.commit.setting.Params = cfg.Params
@@ -167,8 +167,8 @@ func (c *Shared) Control() txnproto.ControlStats {
 // Stats returns the counters of a shard.
 func (c *Shared) Stats(s txnproto.ShardID) *txnproto.ControlStats { return &c.control[s] }
 
-// Commits returns the number of branches that have committed at a shard.
-func (c *Shared) Commits(s txnproto.ShardID) uint64 { return c.commits[s] }
+// Executed returns how many transactions a copy has finished, of those that all copies of its partition must.
+func (c *Shared) Executed(s txnproto.ShardID) uint64 { return c.executed[s] }
 
 // Decided returns the number of the controllers' final answers.
 func (c *Shared) Decided() uint64 { return c.decided }
@@ -181,7 +181,7 @@ func (c *Shared) ResetStats() {
 		c.charged[i] = txnproto.Work{}
 	}
 	c.decided = 0
-	clear(c.commits)
+	clear(c.executed)
 	c.Latches.ResetStats(c.loop.Now())
 	if c.Regions != nil {
 		c.Regions.resetStats()

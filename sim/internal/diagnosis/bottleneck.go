@@ -160,7 +160,7 @@ func (r *run) fallingBehind() message.Message {
 	return nil
 }
 
-// laggingCopy returns the copy that has missed the largest share of its partition's commits, if that is more than can be on
+// laggingCopy returns the copy that has missed the largest share of its partition's transactions, if that is more than can be on
 // their way to it. Neither TAPIR's quorums nor SLOG's regions wait for the slowest copy, and nothing else slows their clients.
 func (r *run) laggingCopy() (worst nodes.CopyProgress, found bool) {
 	if r.result.ChangesOverTime() || r.result.WindowNS == 0 { // a surge can leave any number on their way
@@ -170,7 +170,7 @@ func (r *run) laggingCopy() (worst nodes.CopyProgress, found bool) {
 	limit := max(minShare, float64(3*r.result.Latency.MeanNS+2*int64(r.Settings.RoundTrip))/float64(r.result.WindowNS))
 	for _, c := range r.Load.Copies {
 		most := float64(c.Most)
-		if share := (most - float64(c.Commits) - float64(3*math.Sqrt(most))) / most; share > limit {
+		if share := (most - float64(c.Executed) - float64(3*math.Sqrt(most))) / most; share > limit {
 			worst, found, limit = c, true, share
 		}
 	}

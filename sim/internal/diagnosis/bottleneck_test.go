@@ -116,7 +116,7 @@ func TestWaitsForAdmission(t *testing.T) {
 // Of 10,000 commits, 300 are noise. The others must exceed those that can be on their way in three mean latencies and two round trips.
 func TestReplicaFallsBehind(t *testing.T) {
 	lags := func(r *run, missing uint64) {
-		r.Load.Copies = []nodes.CopyProgress{{Commits: 10000, Most: 10000}, {Partition: 1, Node: 4, Commits: 10000 - missing, Most: 10000}}
+		r.Load.Copies = []nodes.CopyProgress{{Executed: 10000, Most: 10000}, {Partition: 1, Node: 4, Executed: 10000 - missing, Most: 10000}}
 	}
 	threshold(t, "the replica of s2 on n5 cannot sustain", 619, 621, lags)
 	threshold(t, "the replica of s2 on n5 cannot sustain", 1279, 1281, func(r *run, missing uint64) {
