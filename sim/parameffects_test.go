@@ -76,6 +76,7 @@ var paramCases = map[string]string{
 
 	"innodb_rollback_on_timeout": "true param=innodb_lock_wait_timeout=100us " + seats,
 	"innodb.server":              "mysql",
+	"foreign_keys":               "true workload=sql sql=testdata/cascade.sql schema=testdata/cascade-schema.sql check=false",
 	"enable_indexscan":           "off " + seats,
 	"wakeup-time":                "10ms",
 	"postgres.plan":              "adverse " + seats,

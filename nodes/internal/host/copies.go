@@ -137,7 +137,6 @@ func (o *Copies) report(txn txnproto.TxnID, p *copiedPart) {
 func (o *Copies) onEnd(txn txnproto.TxnID, replica txnproto.ShardID, shards int) {
 	t, _ := o.find(txn, replica)
 	t.shards = shards
-	o.c.executed[replica]++
 	o.finish(txn, t, replica)
 }
 

@@ -71,6 +71,7 @@ func (l *leaderless) onReply(in *commit.Input, _ commit.Result, _ time.Duration)
 func (l *leaderless) onExecuted(in *commit.Input) {
 	h := l.h
 	h.branches.of(&in.Tx).cpu += h.cpu.takeMessages(in.Tx.ID)
+	h.c.executed[h.shard]++
 	h.c.Copies.onEnd(in.Tx.ID, h.shard, in.Procedure.Shards)
 }
 
@@ -131,6 +132,7 @@ func (e *replicaEnv) Scan(lo, hi txnproto.Key) []txnproto.Row {
 // Finish implements commit.ReplicaEnv.
 func (e *replicaEnv) Finish(tx *txnproto.Info, o txnproto.Outcome, puts []txnproto.Put) {
 	h := e.h
+	h.c.executed[h.shard]++
 	if o == txnproto.Committed && len(puts) > 0 {
 		puts = slices.Clone(puts) // The other replicas have the same slice.
 		h.machine.InstallUnlogged(tx, puts)
