@@ -102,8 +102,8 @@ var bugs = []bug{
 	},
 	{ // a read ignores the transaction's own write
 		"own-write-ignored", "nodes/internal/host/rowaccess.go",
-		"own != nil {",
-		"own != nil && op.Kind == txnproto.Insert {",
+		"own != nil && !r.visibility",
+		"own != nil && op.Kind == txnproto.Insert && !r.visibility",
 	},
 	{ // the host does not ask the controller about reads
 		"reads-unlocked", "nodes/internal/host/interactive.go",
@@ -142,8 +142,8 @@ var bugs = []bug{
 	},
 	{ // a scan does not see the transaction's own deletions
 		"scan-sees-deleted", "nodes/internal/host/rowaccess.go",
-		"if p.Key < m.Op.Key || p.Key >= m.Op.End {",
-		"if p.Key < m.Op.Key || p.Key >= m.Op.End || p.Deleted {",
+		"p.Key >= m.Op.End || r.visibility",
+		"p.Key >= m.Op.End || p.Deleted || r.visibility",
 	},
 	{ // deterministic execution installs, and counts, only two writes of a transaction
 		"calvin-drops-write", "txnproto/engine/client/executor.go",
