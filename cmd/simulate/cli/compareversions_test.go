@@ -26,7 +26,7 @@ func checkComparisonWithItsRelease(t *testing.T, path string) {
 	}
 	pinned, identical := fileText(t, path), 0
 	for _, protocol := range jsonValues(t, fileText(t, stored))[".runs[].spec.protocol"] {
-		if !wasCorrected(protocol.(string), filepath.Dir(path)) {
+		if !wasCorrected(protocol.(string), path) {
 			identical++
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -168,8 +169,8 @@ func TestExperimentsOfTheProgram(t *testing.T) {
 			t.Errorf("%s: exit %d: %s%s", name, code, out, errs)
 		}
 		printed, errs, code := command(sim.Run, "", "run", "--spec", name, "--seed", "7", "--print-spec")
-		if name == "geo" { // spanner and cockroach have no full replication
-			errs = strings.TrimPrefix(errs, "simulate: note: full-replication async has no effect with protocol cockroach, spanner\n")
+		if name == "geo" || name == "gaia" { // Only some of their protocols have full replication, or a global ordering.
+			errs = regexp.MustCompile(`simulate: note: (full-replication async|ordering-zone first) has no effect with protocol .*\n`).ReplaceAllString(errs, "")
 		}
 		if code != 0 || errs != "" || !strings.Contains(printed, "\nquestion: ") || !strings.Contains(printed, "\nseed: 7 ") {
 			t.Errorf("%s: exit %d: %s%s", name, code, printed, errs)

@@ -119,16 +119,23 @@ func checkStoredSpecs(t *testing.T, path string) {
 	}
 	then, now := jsonValues(t, stored), jsonValues(t, got)
 	for i, protocol := range then[".runs[].spec.protocol"] {
-		if changed := then[".runs[].digest"][i] != now[".runs[].digest"][i]; changed != wasCorrected(protocol.(string), release) {
+		if changed := then[".runs[].digest"][i] != now[".runs[].digest"][i]; changed != wasCorrected(protocol.(string), path) {
 			t.Errorf("%s: the digest has changed: %v", protocol, changed)
 		}
 	}
 }
 
 // wasCorrected reports whether a later release corrected a protocol's model, so that no version restores the
-// digests of its stored runs.
-func wasCorrected(protocol, release string) bool {
+// digests of the runs of a stored spec.
+func wasCorrected(protocol, path string) bool {
+	release := filepath.Dir(path)
+	hasZones := filepath.Base(path) == "spec-designs.yaml" && semver.Compare(release, "0.5.0") >= 0
+	if hasZones && protocol != "cockroach" && protocol != "etcd" { // Procedures, coordinators and services ignored distance.
+		return semver.Compare(release, "0.12.0") <= 0
+	}
 	switch protocol {
+	case "janus": // A saturated replica fell behind.
+		return release == "0.12.0"
 	case "cockroach": // Reads waited behind queued writers.
 		return semver.Compare(release, "0.5.0") <= 0
 	case "calvin", "aria": // Stored procedures, their default since 0.5.0, paid cpu-op too often.

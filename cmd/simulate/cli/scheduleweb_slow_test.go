@@ -45,7 +45,7 @@ func TestScheduleViewAgreesWithCommand(t *testing.T) {
 				t.Errorf("%s: the view has %q, and the command %q", view.Command, got, want)
 			}
 			verdicts := fmt.Sprint(view.Runs[len(view.Runs)-1].Verdicts)
-			if strings.Contains(verdicts, "Not serializable") != printed.hasAnomaly() {
+			if (strings.Contains(verdicts, "Not serializable") || strings.Contains(verdicts, "Not recoverable: aborted read")) != printed.hasAnomaly() {
 				t.Errorf("%s: the view's verdicts are %s", view.Command, verdicts)
 			}
 		}

@@ -35,5 +35,5 @@ func checkStoredRows(t *testing.T, path string) {
 		t.Fatalf("the stored rows have the colours %v, want two", colours)
 	}
 	wantValues(t, stored, stdoutOf(t, "report", dir, "--format", "json"), ".runs[]")
-	wantOutput(t, "verify --parallel 1 "+dir, exitOK, "2 runs reproduced")
+	wantOutput(t, "verify --parallel 1 "+dir, exitFailed, "all files match their checksums", "other results in 1 of 2 runs, under janus")
 }
