@@ -14,6 +14,8 @@ var (
 	// basics are the packages that decide nothing about a transaction.
 	basics  = zone{"internal/base", "internal/kernel/event", "internal/kernel/rng"}
 	devices = zone{"internal/kernel/clock", "internal/kernel/netsim", "internal/kernel/station", "internal/kernel/vtime"}
+	// loadSearches find a peak or a load limit.
+	loadSearches = zone{"sim/pool/loadsearch", "sim/pool/seeds"}
 
 	protocols = zone{builtin, "txnproto/protocols", "txnproto/broken", "txnproto/locking/locktable", "txnproto/deterministic/replica"}
 	// commitProtocols and referenceProtocols are written as another module would write them.
@@ -61,6 +63,8 @@ func againstIndependence(from, to string) string {
 		return "the devices do not depend on each other"
 	case (analysis.holds(from) || from == "reports/result") && (renderers.holds(to) || to == "reports"):
 		return "results and their analysis do not depend on their rendering"
+	case loadSearches.holds(from) && (renderers.holds(to) || to == "reports"):
+		return "a search for a load returns typed values, which the command renders"
 	default:
 		return ""
 	}

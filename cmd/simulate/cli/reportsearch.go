@@ -15,6 +15,7 @@ import (
 	"interleave/reports/analysis/calreport"
 	"interleave/reports/analysis/sensreport"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/render/summary"
 	"interleave/sim/pool/loadsearch"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
@@ -197,7 +198,7 @@ func readLimits(dir string, stored []*reports.Result) (*searchResult, error) {
 			return nil, err
 		}
 		r.text = func(env *environment, _ bool) string {
-			return found.TextAround(strings.ReplaceAll(string(table), "\r\n", "\n"), limitsPrinter(env))
+			return summary.Limits(found, strings.ReplaceAll(string(table), "\r\n", "\n"), limitsPrinter(env))
 		}
 	}
 	return r, nil

@@ -13,6 +13,7 @@ import (
 	"interleave/experiments/search"
 	"interleave/internal/base/layout"
 	"interleave/reports"
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/export"
@@ -72,7 +73,7 @@ type limitOptions struct {
 }
 
 // searchLimits finds the limit of each row. After an error of execute, it also returns what is known so far.
-func searchLimits(runs []spec.Run, condition *loadsearch.Condition, execute loadsearch.Executor) (*summary.LoadSearch, error) {
+func searchLimits(runs []spec.Run, condition *loadsearch.Condition, execute loadsearch.Executor) (*loadlimit.Report, error) {
 	all, err := loadsearch.NewLimits(runs, condition)
 	if err != nil {
 		return nil, err
@@ -145,7 +146,7 @@ func (cmd *runCommand) showLimits(ctx context.Context, sw *sweep) error {
 			cmd.env.show(result.text(cmd.env, false))
 			return nil
 		case format == formatTable && len(found.Runs) > 0:
-			cmd.env.show(found.Table(cmd.env.terminal.width) + "\n")
+			cmd.env.show(summary.LimitsTable(found, cmd.env.terminal.width) + "\n")
 		}
 		return sw.output.print(sw.spec, found.Runs)
 	})
@@ -177,11 +178,14 @@ func planLimits(env *environment, settings *settingsFlags, options *limitOptions
 }
 
 // limitsResult returns the forms of the outcome. Its JSON, page and charts show the runs that were tried.
-func limitsResult(s *spec.Spec, found *summary.LoadSearch) *searchResult {
+func limitsResult(s *spec.Spec, found *loadlimit.Report) *searchResult {
 	r := &searchResult{
 		failed:       slices.ContainsFunc(found.Runs, func(r *reports.Result) bool { return r.Verdict.Failed() }),
-		inconclusive: slices.ContainsFunc(found.Limits, summary.Limit.Undecided),
-		text:         func(env *environment, _ bool) string { return found.Text(limitsPrinter(env)) },
+		inconclusive: slices.ContainsFunc(found.Limits, loadlimit.Limit.Undecided),
+		text: func(env *environment, _ bool) string {
+			printer := limitsPrinter(env)
+			return summary.Limits(found, summary.LimitsTable(found, printer.Width), printer)
+		},
 		json: func(w io.Writer) error {
 			return export.WriteFile(w, rank.By{}, found.Runs, result.File{Limits: found.Records()})
 		},
@@ -189,7 +193,7 @@ func limitsResult(s *spec.Spec, found *summary.LoadSearch) *searchResult {
 			return htmlreport.Write(w, s, found.Runs, htmlreport.Pictures{}, overview.Ranking{})
 		},
 		extra: func(func(string)) ([]figures.File, error) {
-			return []figures.File{{Name: limitsTableFile, Text: layout.Plain(found.Table(layout.ScreenWidth))}}, nil
+			return []figures.File{{Name: limitsTableFile, Text: layout.Plain(summary.LimitsTable(found, layout.ScreenWidth))}}, nil
 		},
 	}
 	if kinds := s.Figures(); len(kinds) > 0 {

@@ -9,6 +9,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
@@ -22,37 +23,9 @@ import (
 	"interleave/reports/result"
 )
 
-// Limit is the highest load that a search reached before its stop condition became true, for one protocol and
-// one combination of settings.
-type Limit struct {
-	Load string // the setting that was raised: clients or rate
-	// Carried is the highest load at which the condition was false, and Passed the lowest at which it was true.
-	// Each is 0 if no such load was found. At and Beyond are the runs at those two loads.
-	Carried, Passed int
-	At, Beyond      []*result.Result
-	// Confirmed is nil unless the runs of At have fresh seeds, which the search for the boundary did not use. It then
-	// has the 95% confidence interval of each metric of the condition in these runs.
-	Confirmed []result.Interval
-	// Provisional says that the search was interrupted before it had established Carried.
-	Provisional bool
-}
-
-// Undecided reports whether the search ended without confirming any load, although the condition was false at some.
-func (l Limit) Undecided() bool { return l.Carried == 0 && l.Passed > 1 && !l.Provisional }
-
-// LoadSearch is the outcome of raising the load until a condition becomes true.
-type LoadSearch struct {
-	Condition string             // as the user gave it
-	Until     metric.Conjunction // its comparisons
-	Limits    []Limit
-	Runs      []*result.Result // those on the given seeds, and any others that failed
-}
-
-// Text returns the shared settings, any failures and the table of limits.
-func (s *LoadSearch) Text(p prose.Printer) string { return s.TextAround(s.Table(p.Width), p) }
-
-// TextAround is like Text, with the given table.
-func (s *LoadSearch) TextAround(table string, p prose.Printer) string {
+// Limits returns the summary of a search for load limits: the shared settings, any failures and the table. The table is
+// that of LimitsTable, or the one that an earlier release has stored.
+func Limits(s *loadlimit.Report, table string, p prose.Printer) string {
 	if len(s.Runs) == 0 {
 		return ""
 	}
@@ -61,35 +34,19 @@ func (s *LoadSearch) TextAround(table string, p prose.Printer) string {
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
-// atLimits returns the runs that stand for the limits.
-func (s *LoadSearch) atLimits() (runs []*result.Result) {
-	for _, l := range s.Limits {
-		runs = append(runs, l.nearest()...)
-	}
-	return runs
-}
-
-// nearest returns the runs at the limit or, if no load was carried, at the lowest load.
-func (l *Limit) nearest() []*result.Result {
-	if len(l.At) == 0 {
-		return l.Beyond
-	}
-	return l.At
-}
-
-// Table has a row for each limit, and the findings of the runs at these limits.
-func (s *LoadSearch) Table(width int) string {
+// LimitsTable has a row for each limit, and the findings of the runs at these limits.
+func LimitsTable(s *loadlimit.Report, width int) string {
 	title := "Highest load before " + s.Condition + "\n"
-	limits := slices.DeleteFunc(slices.Clone(s.Limits), func(l Limit) bool { return len(l.At)+len(l.Beyond) == 0 })
+	limits := slices.DeleteFunc(slices.Clone(s.Limits), func(l loadlimit.Limit) bool { return len(l.At)+len(l.Beyond) == 0 })
 	if len(limits) == 0 {
 		return title + "No run of the search finished.\n"
 	}
-	limits = skewFirst(limits, func(l Limit) *result.Result { return l.nearest()[0] })
+	limits = skewFirst(limits, func(l loadlimit.Limit) *result.Result { return l.Nearest()[0] })
 	by := rank.By{}.For(s.Runs)
 	all := runtext.Writer{Set: runset.New(s.Runs, "seed", limits[0].Load)}
 	heads, method := []string{"highest load", by.Metric().Title(), "next load", "result at next load"}, []string(nil)
 	var confirmed metric.Conjunction // the comparisons that have a column
-	if at := slices.IndexFunc(limits, func(l Limit) bool { return l.Confirmed != nil }); at >= 0 {
+	if at := slices.IndexFunc(limits, func(l loadlimit.Limit) bool { return l.Confirmed != nil }); at >= 0 {
 		confirmed, heads = s.Until, heads[:2]
 		for _, x := range confirmed {
 			heads = append(heads, nameOf(x))
@@ -102,47 +59,14 @@ func (s *LoadSearch) Table(width int) string {
 	g.Prose = 1
 	for i := range limits {
 		l := &limits[i]
-		g.Add(slices.Concat(all.QualifiedLabel(l.nearest()[0]), l.carriedCells(by), l.confirmedCells(confirmed), l.passedCells(s.Until))...)
+		g.Add(slices.Concat(all.QualifiedLabel(l.Nearest()[0]), carriedCells(l, by), confirmedCells(l, confirmed), passedCells(l, s.Until))...)
 	}
 	p := prose.Printer{Width: width}
-	critical, warnings := findings.Writer{}.Of(rank.AtOwnLoads(limits[0].Load, s.atLimits())).Beside(caveat.Failed).Lines(note.SeverityWarning)
+	critical, warnings := findings.Writer{}.Of(rank.AtOwnLoads(limits[0].Load, s.AtLimits())).Beside(caveat.Failed).Lines(note.SeverityWarning)
 	return p.Sentences(critical) + title + g.Text(width) + p.Sentences(append(method, warnings...))
 }
 
-// Records returns the limits as a result file has them.
-func (s *LoadSearch) Records() (records []result.LoadLimit) {
-	for _, l := range s.Limits {
-		if len(l.nearest()) == 0 {
-			continue
-		}
-		run := l.nearest()[0]
-		record := result.LoadLimit{
-			Protocol: run.Settings().ProtocolLabel, Row: run.Row, Settings: map[string]string{},
-			Setting: l.Load, Load: l.Carried, TooHigh: l.Passed, Confirmed: l.Confirmed != nil,
-		}
-		for _, name := range runset.New(s.Runs, "seed", l.Load).Columns() {
-			if value := run.Setting(name); value != "" && name != "protocol" && name != "seed" {
-				record.Settings[name] = value
-			}
-		}
-		for _, r := range l.At {
-			record.Commands = append(record.Commands, r.Command)
-		}
-		for _, r := range l.Beyond {
-			record.TooHighCommands = append(record.TooHighCommands, r.Command)
-		}
-		for i, value := range l.Confirmed {
-			if value.Known() {
-				m := s.Until[i].Metric
-				record.Figures = append(record.Figures, result.SeedFigure{Class: m.Class, Metric: m.Name, Mean: value})
-			}
-		}
-		records = append(records, record)
-	}
-	return records
-}
-
-func (l *Limit) carriedCells(by rank.By) []string {
+func carriedCells(l *loadlimit.Limit, by rank.By) []string {
 	if l.Carried == 0 && l.Provisional {
 		return []string{"not yet known", "–"}
 	}
@@ -163,7 +87,7 @@ func (l *Limit) carriedCells(by rank.By) []string {
 	return []string{load, units.Rate(rate) + "/s"}
 }
 
-func (l *Limit) confirmedCells(until metric.Conjunction) (cells []string) {
+func confirmedCells(l *loadlimit.Limit, until metric.Conjunction) (cells []string) {
 	for i, x := range until {
 		cell := "–"
 		if l.Confirmed != nil && l.Confirmed[i].Known() {
@@ -174,7 +98,7 @@ func (l *Limit) confirmedCells(until metric.Conjunction) (cells []string) {
 	return cells
 }
 
-func (l *Limit) passedCells(until metric.Conjunction) []string {
+func passedCells(l *loadlimit.Limit, until metric.Conjunction) []string {
 	if l.Passed == 0 {
 		return []string{"–", "not tried; at the highest load, " + describeLoad(until, l.At)}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -125,7 +126,8 @@ func TestCoordinatorLogIsABiasOnlyBesideTwoPhaseCommit(t *testing.T) {
 
 func TestOwnSettingsInALoadSearch(t *testing.T) {
 	a, b := fake.Executed("a", 100, result.Execution{}), fake.Executed("b", 100, result.Execution{Commit: "coordinator-log", Defaults: map[string]string{"logic": "node"}}, "logic", "node")
-	text := (&LoadSearch{Condition: "p99 > 1s", Limits: []Limit{{Load: "clients", Carried: 1, At: []*result.Result{b}}}, Runs: []*result.Result{a, b}}).Text(prose.Printer{Width: 120})
+	found := &loadlimit.Report{Condition: "p99 > 1s", Limits: []loadlimit.Limit{{Load: "clients", Carried: 1, At: []*result.Result{b}}}, Runs: []*result.Result{a, b}}
+	text := Limits(found, LimitsTable(found, 120), prose.Printer{Width: 120})
 	if !strings.Contains(text, "b (stored procedures)") || !strings.Contains(text, "b  commit coordinator-log") {
 		t.Errorf("the settings of b are not named in\n%s", text)
 	}
@@ -184,8 +186,9 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 
 func TestUpperBoundInALoadSearch(t *testing.T) {
 	runs := besideUpperBound("2pl")
-	limits := []Limit{{Load: "clients", Carried: 1, At: runs[:1]}, {Load: "clients", Carried: 1, At: runs[1:]}}
-	text := (&LoadSearch{Condition: "p99 > 1s", Runs: runs, Limits: limits}).Text(prose.Printer{Width: 120})
+	limits := []loadlimit.Limit{{Load: "clients", Carried: 1, At: runs[:1]}, {Load: "clients", Carried: 1, At: runs[1:]}}
+	found := &loadlimit.Report{Condition: "p99 > 1s", Runs: runs, Limits: limits}
+	text := Limits(found, LimitsTable(found, 120), prose.Printer{Width: 120})
 	if want := "Protocol none guarantees no isolation. Anomalies in 1 run: lost-update"; !strings.Contains(text, want) {
 		t.Errorf("no %q in\n%s", want, text)
 	}

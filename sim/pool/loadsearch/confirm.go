@@ -7,10 +7,10 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/kernel/rng"
 	"interleave/reports/analysis/gate"
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/peakload"
 	"interleave/reports/analysis/stats"
-	"interleave/reports/render/summary"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
@@ -110,7 +110,7 @@ func intervalOf(m metric.Metric, results []*result.Result) result.Interval {
 }
 
 // outcome returns the highest load that holds, and the lowest above it at which the condition was met on any seeds.
-func (c *confirmation) outcome() summary.Limit {
+func (c *confirmation) outcome() loadlimit.Limit {
 	limit := c.limit.boundary()
 	limit.Carried, limit.At = 0, nil
 	for _, p := range slices.Backward(c.curve) {

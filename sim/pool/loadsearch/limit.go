@@ -5,9 +5,9 @@ import (
 	"strconv"
 
 	"interleave/internal/base/exit"
-	"interleave/reports"
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/steady"
-	"interleave/reports/render/summary"
+	"interleave/reports/result"
 	"interleave/sim/pool/seeds"
 	"interleave/sim/spec"
 	"interleave/workloads/phases"
@@ -69,13 +69,13 @@ func (l *Limit) Searches() []*Search {
 
 // Tried returns the results on the given seeds, which form a sweep over the load, and any result of the confirmation
 // that failed.
-func (l *Limit) Tried() []*reports.Result {
-	failed := slices.DeleteFunc(l.confirmation.Results(), func(r *reports.Result) bool { return !r.Verdict.Failed() })
+func (l *Limit) Tried() []*result.Result {
+	failed := slices.DeleteFunc(l.confirmation.Results(), func(r *result.Result) bool { return !r.Verdict.Failed() })
 	return append(l.Results(), failed...)
 }
 
 // Outcome returns the limit, as far as it is known.
-func (l *Limit) Outcome() summary.Limit {
+func (l *Limit) Outcome() loadlimit.Limit {
 	limit, c := l.boundary(), l.confirmation
 	if len(c.curve) > 0 {
 		limit = c.outcome()
@@ -92,8 +92,8 @@ func (l *Limit) Outcome() summary.Limit {
 }
 
 // boundary returns the limit on the given seeds.
-func (l *Limit) boundary() summary.Limit {
-	limit := summary.Limit{Load: l.setting}
+func (l *Limit) boundary() loadlimit.Limit {
+	limit := loadlimit.Limit{Load: l.setting}
 	for _, p := range l.curve {
 		if l.condition.Holds(p.results) {
 			limit.Passed, limit.Beyond = p.load, p.results
@@ -126,7 +126,7 @@ func (l *Limit) probes() []probe {
 //
 // An overloaded open loop completes requests at its capacity. A run at nearly that rate takes longest to show whether its queue
 // is stable, and cannot be confirmed, so the search tries the rates on both sides instead.
-func (l *Limit) between(low, high int, beyond []*reports.Result) int {
+func (l *Limit) between(low, high int, beyond []*result.Result) int {
 	middle := (low + high) / 2
 	if l.setting != "rate" || !steady.Of(beyond...).BacklogGrows() {
 		return middle

@@ -7,22 +7,22 @@ import (
 	"strconv"
 
 	"interleave/internal/base/reportjson"
+	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
-	"interleave/reports/render/summary"
 	"interleave/reports/result"
 )
 
 // NewOutcome returns the outcome of --until, so far without limits and runs.
-func NewOutcome(condition *Condition) *summary.LoadSearch {
-	return &summary.LoadSearch{Condition: condition.Text, Until: condition.all}
+func NewOutcome(condition *Condition) *loadlimit.Report {
+	return &loadlimit.Report{Condition: condition.Text, Until: condition.all}
 }
 
 // ReadOutcome reads the JSON of a finished --until, as this release or an earlier one wrote it. That file has only the
 // commands of the runs on fresh seeds, whose results must be among stored. The outcome has no limits if the file has
 // none, as before release 0.9.
-func ReadOutcome(text []byte, condition *Condition, stored []*result.Result) (*summary.LoadSearch, error) {
+func ReadOutcome(text []byte, condition *Condition, stored []*result.Result) (*loadlimit.Report, error) {
 	s := NewOutcome(condition)
 	var err error
 	if s.Runs, err = result.ReadJSON(bytes.NewReader(text)); err != nil {
@@ -40,7 +40,7 @@ func ReadOutcome(text []byte, condition *Condition, stored []*result.Result) (*s
 		byCommand[r.Command] = r
 	}
 	for i, record := range file.Limits {
-		l := summary.Limit{Load: record.Setting, Carried: record.Load, Passed: record.TooHigh}
+		l := loadlimit.Limit{Load: record.Setting, Carried: record.Load, Passed: record.TooHigh}
 		if l.At, err = runsAt(record.Load, record.Commands, byCommand); err == nil {
 			l.Beyond, err = runsAt(record.TooHigh, record.TooHighCommands, byCommand)
 		}
