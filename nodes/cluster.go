@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"interleave/internal/kernel/event"
-	"interleave/internal/kernel/netsim"
 	"interleave/internal/kernel/rng"
 	"interleave/internal/kernel/station"
 	"interleave/nodes/internal/hardware"
@@ -21,14 +20,15 @@ import (
 // Cluster is the nodes of a run. It implements client.Cluster for the clients
 // and ReplicationHost for the replication.
 type Cluster struct {
-	cfg    Config
-	loop   *event.Loop
-	pool   wire.Pool
-	exec   execution
-	costs  costModel
-	net    transport
-	events handlers
-	shared *host.Shared
+	cfg     Config
+	loop    *event.Loop
+	pool    wire.Pool
+	exec    execution
+	routing routing
+	costs   costModel
+	net     transport
+	events  handlers
+	shared  *host.Shared
 
 	nodes    []*Node
 	cpuPools []*CPUPool
@@ -40,16 +40,12 @@ type Cluster struct {
 
 	repl     Replication
 	replicas [][]txnproto.NodeID   // by shard
-	groups   [][]txnproto.NodeID   // see ReplicaGroups
 	machines [][]*shardlog.Machine // by shard, by node; nil: no replica there
 	recorded []uint64              // by shard: the highest index whose installs are recorded
 	serving  []*leadership         // by shard: the newest that serves, or nil; for observers, and for routing without failures
 	led      []bool                // by shard: it has had a leader
 
 	detectingClients detectingClients // nil: the clients cannot detect failures; see detection.go
-
-	lastHosts []netsim.Site // by client: the node that last executed a request for it, or else its own site; see Place
-	turns     []int32       // by client: the number of earlier clients in its zone; see HostOf
 }
 
 var _ ReplicationHost = (*Cluster)(nil)
@@ -60,11 +56,12 @@ func NewCluster(cfg Config) *Cluster {
 	if cfg.CommitProtocol == nil {
 		cfg.CommitProtocol = DefaultCommit(cfg.Protocol)
 	}
-	if cfg.Protocol.Leaderless {
+	exec := cfg.execution()
+	if exec.atEveryReplica {
 		cfg.splitIntoCopies()
 	}
 	c := &Cluster{
-		cfg: cfg, loop: cfg.Loop, replicas: make([][]txnproto.NodeID, cfg.Shards), machines: make([][]*shardlog.Machine, cfg.Shards),
+		cfg: cfg, exec: exec, loop: cfg.Loop, replicas: make([][]txnproto.NodeID, cfg.Shards), machines: make([][]*shardlog.Machine, cfg.Shards),
 		recorded: make([]uint64, cfg.Shards), serving: make([]*leadership, cfg.Shards), led: make([]bool, cfg.Shards),
 	}
 	c.costs = costModel{
@@ -79,7 +76,6 @@ func NewCluster(cfg Config) *Cluster {
 	if cfg.Events.Detailed() {
 		c.net.tracer = &tracer{c: c, events: cfg.Events}
 	}
-	c.exec = cfg.execution()
 	c.shared = host.NewShared(cfg.forHosts(c.exec, &c.costs), c.loop, &c.pool)
 	c.registerHandlers()
 	var poolOf []*CPUPool
@@ -99,9 +95,7 @@ func NewCluster(cfg Config) *Cluster {
 			c.replicas[s] = append(c.replicas[s], cfg.ReplicaNode(s, j))
 		}
 	}
-	if c.groups = c.findGroups(); cfg.Protocol.Leaderless {
-		c.net.connections = newConnections(c)
-	}
+	c.routing = exec.newRouting(c)
 	return c
 }
 
@@ -131,15 +125,7 @@ func (c *Cluster) SetClients(cl Clients) {
 		c.followerReads, c.shared.OldestSnapshot = &followerReads{c: c, clients: cl.(snapshotClients)}, 1
 	}
 	c.detectingClients, _ = cl.(detectingClients)
-	c.net.sites = make([]netsim.Site, cl.Len())
-	c.turns = make([]int32, cl.Len())
-	clientsAt := make([]int32, len(c.net.servers))
-	for i := range c.net.sites {
-		site := c.cfg.ClientSite(txnproto.ClientID(i))
-		c.net.sites[i], c.turns[i] = site, clientsAt[site]
-		clientsAt[site]++
-	}
-	c.net.homes, c.lastHosts = slices.Clone(c.net.sites), slices.Clone(c.net.sites)
+	c.net.clients = newClientSites(&c.cfg, cl.Len())
 	if first := c.cpuPools[0]; first.Clients {
 		first.hostClients()
 	}
@@ -250,7 +236,7 @@ func (c *Cluster) CPU(n txnproto.NodeID) *station.CPU { return c.nodes[n].hw.CPU
 func (c *Cluster) ShardOf(k txnproto.Key) txnproto.ShardID { return c.cfg.Placement.ShardOf(k) }
 
 // Shards implements client.Cluster.
-func (c *Cluster) Shards() int { return len(c.groups) }
+func (c *Cluster) Shards() int { return len(c.routing.groups()) }
 
 // Covers implements client.Cluster.
 func (c *Cluster) Covers(s txnproto.ShardID, lo, hi txnproto.Key) bool {
@@ -341,7 +327,7 @@ func (c *Cluster) Restart(n txnproto.NodeID) error {
 // Led reports whether every shard has a leader.
 func (c *Cluster) Led() bool {
 	for s := range c.serving {
-		if c.lacksLeader(txnproto.ShardID(s)) {
+		if c.routing.awaitsLeader(txnproto.ShardID(s)) {
 			return false
 		}
 	}
@@ -351,7 +337,7 @@ func (c *Cluster) Led() bool {
 // Quiet reports whether nothing is under way at any shard, and no service holds writes for one.
 func (c *Cluster) Quiet() bool {
 	for s, h := range c.serving {
-		if c.lacksLeader(txnproto.ShardID(s)) || h != nil && !h.host.Idle() {
+		if c.routing.awaitsLeader(txnproto.ShardID(s)) || h != nil && !h.host.Idle() {
 			return false
 		}
 	}

@@ -150,7 +150,7 @@ func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, BufferedWrites: cfg.BufferedWrites,
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
 		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, Latch: cfg.Latch, RowBytes: costs.rowBytes(),
-		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: cfg.Protocol.Leaderless || costs.classesDiffer && cfg.CommitProtocol.Services != nil,
+		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: e.atEveryReplica || costs.classesDiffer && cfg.CommitProtocol.Services != nil,
 		GCInterval: cmp.Or(cfg.GCInterval, defaultGCInterval),
 		StageTimes: cfg.StageTimes, Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks, Events: cfg.Events,
 	}

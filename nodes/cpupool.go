@@ -45,7 +45,7 @@ func (p *CPUPool) hostClients() {
 	net := &p.c.net
 	// The clients' sites follow those of the nodes.
 	p.clients = hardware.NewClients(p.c.loop, txnproto.NodeID(net.nodes), p.CPU, p.c.cfg.messageCosts())
-	for _, site := range net.homes {
+	for _, site := range net.clients.homes {
 		net.servers[site] = &p.clients
 	}
 }

@@ -53,8 +53,9 @@ func (c *Cluster) DetectFailures() {
 		r.DetectFailures()
 	}
 	if c.shared.Keepalives = c.detectingClients != nil; c.shared.Keepalives {
+		groups := c.routing.groups()
 		c.detectingClients.DetectFailures(topology.Cluster{
-			Nodes: len(c.nodes), Replicas: c.groups, Leaders: leaders[:len(c.groups)], Faults: c.cfg.Faults,
+			Nodes: len(c.nodes), Replicas: groups, Leaders: leaders[:len(groups)], Faults: c.cfg.Faults,
 			HasBranch: func(s txnproto.ShardID, txn txnproto.TxnID) bool {
 				return c.serving[s] != nil && c.serving[s].host.HasBranch(txn)
 			},

@@ -2,7 +2,7 @@ package nodes
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
@@ -11,28 +11,17 @@ import (
 
 // Diagnostics for a stalled cluster.
 
-// Leaderless says which shards have no leader; "" when each has one.
-func (c *Cluster) Leaderless() string {
-	var shards []string
-	for s := range c.groups {
-		if c.lacksMajority(txnproto.ShardID(s)) || c.lacksLeader(txnproto.ShardID(s)) {
-			shards = append(shards, txnproto.ShardID(s).String())
-		}
-	}
-	if len(shards) == 0 {
-		return ""
-	}
-	if c.cfg.Protocol.Leaderless {
-		return strings.Join(shards, ", ") + " without a majority of running replicas"
-	}
-	return strings.Join(shards, ", ") + " without a leader"
-}
+// Unavailable names the shards that cannot serve requests, as in "s1, s3 without a leader". It returns "" if all can.
+func (c *Cluster) Unavailable() string { return c.routing.unavailable() }
+
+// Degraded reports whether a shard has no leader, or a leaderless protocol has lost a replica, which it never replaces.
+func (c *Cluster) Degraded() bool { return slices.Contains(c.serving, nil) }
 
 // Unrest says what keeps the cluster from being quiet, for messages.
 func (c *Cluster) Unrest() string {
 	for s, h := range c.serving {
-		if c.lacksLeader(txnproto.ShardID(s)) {
-			return c.Leaderless()
+		if c.routing.awaitsLeader(txnproto.ShardID(s)) {
+			return c.Unavailable()
 		} else if h == nil {
 			continue
 		}

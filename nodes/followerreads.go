@@ -1,12 +1,8 @@
 package nodes
 
 import (
-	"slices"
-	"time"
-
 	"interleave/internal/base/freelist"
 	"interleave/internal/kernel/event"
-	"interleave/internal/kernel/netsim"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/wire"
 )
@@ -155,24 +151,4 @@ func operations(m *wire.Message) uint64 {
 func FollowerReadsOf(c *Cluster) (atFollowers, atLeaders, redirected uint64) {
 	s := c.followerReads.stats
 	return s.atFollowers, s.atLeaders, s.redirected
-}
-
-// NearestReplica returns the replica of a shard that is nearest to where a client's request
-// executes, or false if all are to be avoided. Clients spread over equally near ones.
-func (c *Cluster) NearestReplica(client txnproto.ClientID, s txnproto.ShardID, avoid []txnproto.NodeID) (nearest txnproto.NodeID, ok bool) {
-	net, from, replicas := c.cfg.Net, c.net.sites[client], c.groups[s]
-	var shortest time.Duration
-	for i := range replicas {
-		n := replicas[(int(client)+i)%len(replicas)]
-		if slices.Contains(avoid, n) {
-			continue
-		}
-		if netsim.Site(n) == from {
-			return n, true
-		}
-		if d := net.Config().RoundTrip(net.Zone(from), net.Zone(netsim.Site(n))); !ok || d < shortest {
-			nearest, shortest, ok = n, d, true
-		}
-	}
-	return nearest, ok
 }

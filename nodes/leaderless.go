@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -10,9 +11,14 @@ import (
 	"interleave/txnproto/engine/wire"
 )
 
-// This file has what differs under txnproto.Protocol.Leaderless. Each replica is then a copy, as under full replication: a
-// shard of its own, without a log. A shard's first replica keeps its number, so the placement
-// needs no change. The clients know only these numbers, except in the protocol's own messages.
+// toReplicas is the routing of a leaderless protocol; see txnproto.Protocol.Leaderless. Each replica is a copy, as under
+// full replication: a hosted shard of its own, without a log. A shard's first replica keeps the shard's number, so the
+// placement of rows needs no change. The clients know only these numbers. The protocol's own messages name a copy, and
+// travel on reliable connections.
+type toReplicas struct {
+	c     *Cluster
+	nodes [][]txnproto.NodeID // the result of groups
+}
 
 // splitIntoCopies makes each replica a shard of its own.
 func (cfg *Config) splitIntoCopies() {
@@ -24,30 +30,32 @@ func (cfg *Config) splitIntoCopies() {
 	cfg.Geography, cfg.Shards, cfg.Replicas, cfg.ReplicaNodes = g, len(placed), 1, placed
 }
 
-// ReplicaGroups returns, by shard, the nodes of its replicas. Unlike those of Cluster.Config, they are not split into copies.
-func ReplicaGroups(c *Cluster) [][]txnproto.NodeID { return c.groups }
-
-func (c *Cluster) findGroups() [][]txnproto.NodeID {
-	if !c.cfg.Protocol.Leaderless {
-		return c.replicas
-	}
+// newToReplicas also opens the connections. REQUIRES: the configuration has been split into copies.
+func newToReplicas(c *Cluster) routing {
 	g := c.cfg.Geography
-	groups := make([][]txnproto.NodeID, g.Partitions)
-	for shard := range groups {
+	t := &toReplicas{c: c, nodes: make([][]txnproto.NodeID, g.Partitions)}
+	for shard := range t.nodes {
 		for _, s := range g.Copies(shard) {
-			groups[shard] = append(groups[shard], c.replicas[s][0])
+			t.nodes[shard] = append(t.nodes[shard], c.replicas[s][0])
 		}
 	}
-	return groups
+	c.net.connections = newConnections(c)
+	return t
 }
 
-// addressCopy completes the address of a client's message, which names either a copy, or a shard and a node.
-func (c *Cluster) addressCopy(m *wire.Message) {
+func (t *toReplicas) groups() [][]txnproto.NodeID { return t.nodes }
+
+// fromClient finds the node of a message that names a copy, and the copy of a message that names a shard and a node.
+func (t *toReplicas) fromClient(m *wire.Message) {
+	c := t.c
+	if m.Shard < 0 { // for a service, or for a node itself
+		return
+	}
 	if c.net.connections.carry(m) {
 		m.Node = c.replicas[m.Shard][0]
 		return
 	}
-	replica := slices.Index(c.groups[m.Shard], m.Node)
+	replica := slices.Index(t.nodes[m.Shard], m.Node)
 	if replica < 0 { // a keepalive, which only asks whether the node is up
 		return
 	}
@@ -57,46 +65,57 @@ func (c *Cluster) addressCopy(m *wire.Message) {
 	}
 }
 
-// leaveCopy is the reverse of addressCopy, for a message that has reached its client.
-func (c *Cluster) leaveCopy(m *wire.Message) {
-	if c.net.connections.carry(m) {
-		c.net.connections.onDelivered(m)
+func (t *toReplicas) toClient(m *wire.Message) {
+	if cs := t.c.net.connections; cs.carry(m) {
+		cs.onDelivered(m)
 	} else if m.Shard >= 0 {
-		m.Shard = c.cfg.firstCopy(m.Shard)
+		m.Shard = t.c.cfg.firstCopy(m.Shard)
 	}
 }
 
-// lacksLeader reports whether s has no leader, but needs one. A copy needs none if it has stopped, while a majority of its
-// shard's replicas runs.
-func (c *Cluster) lacksLeader(s txnproto.ShardID) bool {
-	if c.serving[s] != nil || !c.cfg.Protocol.Leaderless || !c.nodes[c.replicas[s][0]].hw.Down {
-		return c.serving[s] == nil
+// awaitsLeader reports false for a copy whose node has stopped, as long as a majority of its shard's replicas runs.
+func (t *toReplicas) awaitsLeader(s txnproto.ShardID) bool {
+	c := t.c
+	if c.serving[s] != nil {
+		return false
 	}
-	return c.lacksMajority(c.cfg.firstCopy(s))
+	stopped := c.nodes[c.replicas[s][0]].hw.Down
+	return !stopped || t.lacksMajority(c.cfg.firstCopy(s))
 }
 
-// lacksMajority reports whether a shard of a leaderless protocol has lost half of its replicas.
-func (c *Cluster) lacksMajority(shard txnproto.ShardID) bool {
-	running := slices.DeleteFunc(slices.Clone(c.groups[shard]), func(n txnproto.NodeID) bool { return c.nodes[n].hw.Down })
-	return c.cfg.Protocol.Leaderless && len(running) <= len(c.groups[shard])/2
+// lacksMajority reports whether a shard has lost half of its replicas or more.
+func (t *toReplicas) lacksMajority(shard txnproto.ShardID) bool {
+	running := 0
+	for _, n := range t.nodes[shard] {
+		if !t.c.nodes[n].hw.Down {
+			running++
+		}
+	}
+	return running <= len(t.nodes[shard])/2
 }
 
-// runningCopy returns the first copy of s that has a leader. Without one, or without a leaderless protocol, it returns s.
-func (c *Cluster) runningCopy(s txnproto.ShardID) txnproto.ShardID {
-	if g := c.cfg.Geography; c.cfg.Protocol.Leaderless {
-		for r := range commit.Region(g.Regions) {
-			if other := g.Shard(r, g.PartitionOf(s)); c.serving[other] != nil {
-				return other
-			}
+func (t *toReplicas) unavailable() string {
+	affected := func(s txnproto.ShardID) bool { return t.lacksMajority(s) || t.awaitsLeader(s) }
+	return describeShards(len(t.nodes), affected, "without a majority of running replicas")
+}
+
+func (t *toReplicas) runningCopy(s txnproto.ShardID) txnproto.ShardID {
+	g := t.c.cfg.Geography
+	for r := range commit.Region(g.Regions) {
+		if other := g.Shard(r, g.PartitionOf(s)); t.c.serving[other] != nil {
+			return other
 		}
 	}
 	return s
 }
 
-// LacksReplicas reports whether a leaderless protocol has lost a replica, which it never replaces.
-func LacksReplicas(c *Cluster) bool {
-	return c.cfg.Protocol.Leaderless && slices.Contains(c.serving, nil)
+func (t *toReplicas) replicaName(s txnproto.ShardID, _ txnproto.NodeID) string {
+	g := t.c.cfg.Geography
+	return fmt.Sprint("shard ", g.PartitionOf(s)+1, " replica ", g.RegionOf(s)+1)
 }
+
+// ReplicaGroups returns, by shard, the nodes of its replicas. Unlike those of Cluster.Config, they are not split into copies.
+func ReplicaGroups(c *Cluster) [][]txnproto.NodeID { return c.routing.groups() }
 
 // ReplicaLag returns the longest time so far for which a running replica of a leaderless protocol has lacked a write that
 // another had installed.

@@ -14,14 +14,18 @@ type execution struct {
 	mode          host.Mode
 	exposesWrites bool             // see txnproto.Exposer
 	commit        *commit.Protocol // that the hosts run
+	newRouting    func(*Cluster) routing
+	// atEveryReplica is set if each replica executes the transactions and installs their writes by itself.
+	atEveryReplica bool
 }
 
 // execution is the only place where the nodes derive that from their configuration.
 func (cfg *Config) execution() execution {
-	e := execution{exposesWrites: execmode.ReleasesEarly(cfg.Protocol), commit: cfg.CommitProtocol}
+	e := execution{exposesWrites: execmode.ReleasesEarly(cfg.Protocol), commit: cfg.CommitProtocol, newRouting: newToLeaders}
 	switch {
 	case cfg.Protocol.Leaderless:
 		e.mode = host.Leaderless
+		e.newRouting, e.atEveryReplica = newToReplicas, true
 	case cfg.Geography != nil:
 		e.mode = host.Replicated
 	case cfg.InOrder:

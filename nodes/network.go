@@ -27,7 +27,7 @@ type handlers struct {
 // Peek appends the latest committed rows in the range of op, without simulating a read. It reports false if the shard
 // has no leader.
 func (c *Cluster) Peek(s txnproto.ShardID, op txnproto.Op, rows []txnproto.Row) ([]txnproto.Row, bool) {
-	s = c.runningCopy(s)
+	s = c.routing.runningCopy(s)
 	leader, ok := c.Leader(s)
 	if ok {
 		rows, _ = storage.ScanOp(c.machines[s][leader].Store, &op, rows)
@@ -44,12 +44,22 @@ func (c *Cluster) BlockedFor(s txnproto.ShardID, tx *txnproto.Info) time.Duratio
 }
 
 // Place implements client.Cluster.
-func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) {
-	if n < 0 {
-		c.net.sites[client] = c.net.homes[client]
-		return
-	}
-	c.net.sites[client], c.lastHosts[client] = netsim.Site(n), netsim.Site(n)
+func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) { c.net.clients.move(client, n) }
+
+// HostOf implements client.Cluster.
+func (c *Cluster) HostOf(client txnproto.ClientID, leaders []txnproto.NodeID, homed bool, avoid []txnproto.NodeID) txnproto.NodeID {
+	return c.net.clients.hostOf(client, leaders, homed, avoid)
+}
+
+// Nearest implements client.Cluster.
+func (c *Cluster) Nearest(client txnproto.ClientID, candidates []txnproto.NodeID) []txnproto.NodeID {
+	return c.net.clients.nearest(client, candidates)
+}
+
+// NearestReplica returns the replica of a shard that is nearest to where a client's request executes, or false if all
+// are to be avoided.
+func (c *Cluster) NearestReplica(client txnproto.ClientID, s txnproto.ShardID, avoid []txnproto.NodeID) (txnproto.NodeID, bool) {
+	return c.net.clients.nearestReplica(client, c.routing.groups()[s], avoid)
 }
 
 // ToClient implements client.Cluster.
@@ -62,16 +72,14 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
-	if c.cfg.Protocol.Leaderless && m.Shard >= 0 {
-		c.addressCopy(m)
-	}
+	c.routing.fromClient(m)
 	if needsTerm(m) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.serving[m.Shard].term) // of the leader that the client has just looked up
 	}
 	if m.Shard < commit.Client {
 		m.Node = c.services.at(m.Shard).node()
 	}
-	from := c.net.siteOf(client, m)
+	from := c.net.clients.endOf(client, m)
 	if m.Kind == wire.MsgAbort {
 		from = c.abortSite(client, from, m.Node)
 	}
@@ -91,7 +99,7 @@ func (c *Cluster) abortSite(client txnproto.ClientID, from netsim.Site, to txnpr
 	if c.net.nodeAt(from) >= 0 || c.shared.Detecting {
 		return from
 	}
-	if host := c.lastHosts[client]; host != from && c.cfg.Net.Blocked(host, netsim.Site(to)) {
+	if host := c.net.clients.lastHosts[client]; host != from && c.cfg.Net.Blocked(host, netsim.Site(to)) {
 		return host
 	}
 	return from
@@ -118,7 +126,7 @@ func (c *Cluster) registerHandlers() {
 	c.events.granted = atNode("node.granted", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].onGranted(m) })
 	c.events.read = atNode("node.read", event.KindDataDisk, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].onPagesRead(m) })
 	c.net.atClient = c.net.handleAt("client.deliver", event.KindTimer,
-		func(i uint64) txnproto.NodeID { return c.net.nodeAt(c.net.siteOf(at(i).Tx.Client, at(i))) },
+		func(i uint64) txnproto.NodeID { return c.net.nodeAt(c.net.clients.endOf(at(i).Tx.Client, at(i))) },
 		c.deliver)
 
 	// What a stored procedure sends while its node is paused.
@@ -154,8 +162,6 @@ func (c *Cluster) deliver(i uint64) {
 	if m.Kind == wire.MsgKeepaliveReply && c.awaitsClientCPU(m) {
 		m.Busy = true
 	}
-	if c.cfg.Protocol.Leaderless {
-		c.leaveCopy(m)
-	}
+	c.routing.toClient(m)
 	c.clients.Deliver(m)
 }

@@ -147,7 +147,8 @@ func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 		return
 	}
 	// A leaderless replica executes what it has ordered before it reads its next message.
-	if m.Kind == wire.MsgRequest && n.sequencerReceives(m) || m.Kind == wire.MsgRows && n.c.cfg.Protocol.Leaderless {
+	executesFirst := m.Kind == wire.MsgRows && n.c.exec.atEveryReplica
+	if executesFirst || m.Kind == wire.MsgRequest && n.sequencerReceives(m) {
 		start, done = now, now.Add(done.Sub(start))
 	}
 	m.Parts[wire.PartCPUQueue] += start.Sub(now)

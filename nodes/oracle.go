@@ -71,5 +71,5 @@ func (o *oracle) Receive(m *commit.Message) {
 // AskOracle implements client.Cluster.
 func (c *Cluster) AskOracle(client txnproto.ClientID, m *wire.Message) {
 	m.From, m.Shard, m.Node = commit.Client, c.oracle.address, c.oracle.route(m.Node)
-	c.net.toNode(m, c.net.sites[client], 0)
+	c.net.toNode(m, c.net.clients.current[client], 0)
 }

@@ -44,11 +44,11 @@ func TestHostOf(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cluster := &Cluster{cfg: Config{Net: net}, nodes: make([]*Node, machines), turns: []int32{0, 1, 2, 3}}
-		cluster.net.homes = slices.Repeat([]netsim.Site{config.Client(c.zone)}, len(c.want))
+		home := func(txnproto.ClientID) netsim.Site { return config.Client(c.zone) }
+		sites := newClientSites(&Config{Net: net, Machines: machines, ClientSite: home}, len(c.want))
 		var got list
 		for client := range txnproto.ClientID(len(c.want)) {
-			got = append(got, cluster.HostOf(client, c.leaders, strings.Contains(name, "home"), c.avoid))
+			got = append(got, sites.hostOf(client, c.leaders, strings.Contains(name, "home"), c.avoid))
 		}
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)

@@ -92,7 +92,7 @@ func (t *transport) skipReception(m *wire.Message) {
 // receiveForClient queues a message for the CPU of its client, or of the node that runs the client's stored procedure,
 // and then delivers it again. It reports false if there is no such CPU any more.
 func (c *Cluster) receiveForClient(m *wire.Message) bool {
-	hw := c.net.servers[c.net.siteOf(m.Tx.Client, m)]
+	hw := c.net.servers[c.net.clients.endOf(m.Tx.Client, m)]
 	if hw == nil || hw.Down {
 		c.net.skipReception(m)
 		return false
@@ -110,7 +110,7 @@ func (c *Cluster) receiveForClient(m *wire.Message) bool {
 // awaitsClientCPU reports whether the reply to the call of keepalive m has reached the clients' machine, and waits for
 // its CPU. The node is then done with the call, but the client must not take the reply for lost.
 func (c *Cluster) awaitsClientCPU(m *wire.Message) bool {
-	hw := c.net.servers[c.net.homes[m.Tx.Client]]
+	hw := c.net.servers[c.net.clients.homes[m.Tx.Client]]
 	return hw != nil && c.net.awaitsCPU(hw, m)
 }
 

@@ -26,7 +26,7 @@ func (cfg *Config) firstCopy(s txnproto.ShardID) txnproto.ShardID {
 // distinctStores yields the leaders' stores, without the copies in other regions than the first.
 func (c *Cluster) distinctStores(yield func(*storage.Store) bool) {
 	for _, l := range c.serving {
-		if l != nil && c.runningCopy(c.cfg.firstCopy(l.shard)) == l.shard && !yield(l.machine.Store) {
+		if l != nil && c.routing.runningCopy(c.cfg.firstCopy(l.shard)) == l.shard && !yield(l.machine.Store) {
 			return
 		}
 	}
@@ -34,20 +34,14 @@ func (c *Cluster) distinctStores(yield func(*storage.Store) bool) {
 
 // compareCopies returns an error if the rows of two copies differ.
 func (c *Cluster) compareCopies() error {
-	place := func(s txnproto.ShardID) string {
-		if c.cfg.Protocol.Leaderless {
-			return c.replicas[s][0].String()
-		}
-		return c.cfg.Net.Config().Zones[c.cfg.Geography.RegionOf(s)]
-	}
 	for _, l := range c.serving {
 		if l == nil {
 			continue
 		}
-		s := c.runningCopy(c.cfg.firstCopy(l.shard))
+		s := c.routing.runningCopy(c.cfg.firstCopy(l.shard))
 		first, other := c.storeOf(s), l.machine.Store
 		if k, differ := storage.Differs(first, other); differ {
-			return fmt.Errorf("the copies in %s and %s differ: key %d is %+v and %+v", place(s), place(l.shard), k, first.Get(k), other.Get(k))
+			return fmt.Errorf("the copies on %v and %v differ: key %d is %+v and %+v", c.serving[s].node.hw.ID, l.node.hw.ID, k, first.Get(k), other.Get(k))
 		}
 	}
 	return nil

@@ -14,9 +14,9 @@ import (
 // resetConnections tells the clients, the procedures that they run at nodes, and the other nodes.
 func (n *Node) resetConnections() {
 	net := &n.c.net
-	for client := range txnproto.ClientID(len(net.homes)) {
+	for client := range txnproto.ClientID(len(net.clients.homes)) {
 		n.resetClient(client, -1)
-		if net.sites[client] != net.homes[client] {
+		if net.clients.current[client] != net.clients.homes[client] {
 			n.resetClient(client, 0)
 		}
 	}

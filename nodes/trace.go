@@ -40,7 +40,7 @@ func Trace(c *Cluster) (*causality.Recorder, causality.Lane) {
 			l.reads.confirmer = tracedConfirmer{t, l.reads.confirmer}
 		}
 	}
-	return t.chart, t.logicAt(c.net.homes[0])
+	return t.chart, t.logicAt(c.net.clients.homes[0])
 }
 
 // logicAt returns the lane of the transaction's logic, which is at its client or at a node.
@@ -53,13 +53,7 @@ func (t *tracer) logicAt(site netsim.Site) causality.Lane {
 
 // replica returns the lane of a shard at a node.
 func (t *tracer) replica(s txnproto.ShardID, n txnproto.NodeID) causality.Lane {
-	name := fmt.Sprint("shard ", int(s)+1)
-	if g := t.c.cfg.Geography; t.c.cfg.Protocol.Leaderless {
-		name = fmt.Sprint("shard ", g.PartitionOf(s)+1, " replica ", g.RegionOf(s)+1)
-	} else if t.c.nodes[n].leaderships[s] == nil {
-		name = fmt.Sprint("follower ", int(s)+1)
-	}
-	return causality.Lane{Role: causality.Shard, Name: name, Site: netsim.Site(n)}
+	return causality.Lane{Role: causality.Shard, Name: t.c.routing.replicaName(s, n), Site: netsim.Site(n)}
 }
 
 // laneAt returns the lane at a site: shard s if it is a node, unless s is negative.

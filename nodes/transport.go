@@ -31,19 +31,9 @@ type transport struct {
 
 	atNode, atClient event.HandlerID // the events of a message's arrival
 
-	sites        []netsim.Site // by client: where its request executes
-	homes        []netsim.Site // by client: its own site
+	clients      *clientSites
 	services     *serviceSet
 	onUnanswered func(*wire.Message)
-}
-
-// siteOf returns the client's end of m. That is the node that executes its request, except for
-// the keepalives and resets between the client and that node.
-func (t *transport) siteOf(client txnproto.ClientID, m *wire.Message) netsim.Site {
-	if m.Shard < 0 && (m.Kind == wire.MsgKeepalive || m.Kind == wire.MsgKeepaliveReply || m.Kind == wire.MsgReset) {
-		return t.homes[client]
-	}
-	return t.sites[client]
 }
 
 // nodeAt returns the node at a site, or -1.
@@ -61,7 +51,7 @@ func (t *transport) toNode(m *wire.Message, from netsim.Site, delay time.Duratio
 
 // toClient sends m to the client of its attempt, where it arrives at Cluster.deliver.
 func (t *transport) toClient(m *wire.Message, from netsim.Site, delay time.Duration) {
-	t.send(m, from, t.siteOf(m.Tx.Client, m), delay, t.atClient)
+	t.send(m, from, t.clients.endOf(m.Tx.Client, m), delay, t.atClient)
 }
 
 // send puts m on the network after delay, and returns when it arrives at handler h, or event.Never. Every message

@@ -27,7 +27,7 @@ func WrittenRows(c *Cluster) iter.Seq[txnproto.Row] {
 type view struct{ c *Cluster }
 
 func (v view) Get(k txnproto.Key) txnproto.Row {
-	return v.c.serving[v.c.runningCopy(v.c.ShardOf(k))].machine.Store.Get(k)
+	return v.c.serving[v.c.routing.runningCopy(v.c.ShardOf(k))].machine.Store.Get(k)
 }
 
 func (v view) Deleted(f func(txnproto.Key)) {

@@ -224,7 +224,7 @@ func (r *run) assemble() error {
 		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions, Events: r.events,
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
-		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards() && !protocol.Leaderless, Geography: geography,
+		InOrder: s.RunsAtNodes() && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
 	}
 	// Rows need no latches if one thread per shard takes all locks or validates, or if services decide the commits.
 	if !config.InOrder && !protocol.Leaderless && (atomicCommit == nil || atomicCommit.Services == nil) {

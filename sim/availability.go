@@ -130,7 +130,7 @@ func (f *faults) availability(now event.Time, lockTimer time.Duration) *result.A
 		ClosedLoop: f.spec.Rate == 0,
 		Throughput: service.Recovery(audit.Interval{From: f.driver.began, To: now}, d, outages),
 		Displaced:  placement != "",
-		Impaired:   slices.ContainsFunc(f.injector.Active(), impairs) || f.cluster.Leaderless() != "" || nodes.LacksReplicas(f.cluster),
+		Impaired:   slices.ContainsFunc(f.injector.Active(), impairs) || f.cluster.Degraded(),
 	})
 	if a.Backlog != nil && a.Reason == result.DisplacedLeaders {
 		a.Backlog.Cause = placement

@@ -275,7 +275,7 @@ func (l *liveness) explain(why audit.Violation, details message.Message) message
 
 // whyStuck names the leaderless shards, the blocked transactions or the slow messages of a cluster that has not recovered.
 func (l *liveness) whyStuck(limit time.Duration) message.Message {
-	if shards := l.cluster.Leaderless(); shards != "" {
+	if shards := l.cluster.Unavailable(); shards != "" {
 		return message.Text("; " + shards)
 	}
 	if who := l.cluster.WhoWaits(l.loop.Now().Add(-limit)); who != "" {

@@ -198,7 +198,7 @@ func (r *run) observePlacement() diagnosis.Placement {
 	layout.RoundTrip = nil
 	used := slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.cluster.Config().ReplicaNodes...))))
 	return diagnosis.Placement{
-		Zones: layout, Primaries: s.PrimaryZones(), NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
+		Zones: layout, ServiceZones: s.PrimaryZones(), NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
 		DefaultOrderingZone: s.Uses("ordering-zone") && !s.Changes("ordering-zone"),
 		LeadersAsDefault:    s.Changes("leaders") && r.placedAsDefault(func(s *spec.Run) { s.Leaders = "" }),
 		FollowersAsDefault:  s.Changes("followers") && r.placedAsDefault(func(s *spec.Run) { s.Followers = "" }),

@@ -162,7 +162,7 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	}
 	next := round{from: p.loop.Now()}
 	if k.aborts.Total() >= futileAborts*k.completed && lasted >= time.Duration(futileSlowdown*k.completed)*p.slowestUncontended &&
-		k.useful < lasted/futileSlowdown && !p.faults.recovering() && !p.isOutage(k.aborts) && p.cluster.Leaderless() == "" && !p.clients.Pausing(lasted/futileSlowdown) {
+		k.useful < lasted/futileSlowdown && !p.faults.recovering() && !p.isOutage(k.aborts) && p.cluster.Unavailable() == "" && !p.clients.Pausing(lasted/futileSlowdown) {
 		next.futile = k.futile + 1
 	}
 	if next.futile == futileRounds {
@@ -293,7 +293,7 @@ func (p *progressMonitor) restarting(open []client.OpenRequest) bool {
 		return false
 	}
 	active := max(1, min(len(open), mostStarted(p.spec)))
-	return p.abortsSince.Total() >= livelockAborts*uint64(active) && p.cluster.Leaderless() == ""
+	return p.abortsSince.Total() >= livelockAborts*uint64(active) && p.cluster.Unavailable() == ""
 }
 
 // checkAtEnd fails a run that reached its planned end after it had stopped completing requests.
@@ -443,7 +443,7 @@ func timestampWaiters(open []client.OpenRequest) string {
 
 // stallCause names the leaderless shards, the blocked transactions or the main abort reason.
 func (p *progressMonitor) stallCause() string {
-	if l := p.cluster.Leaderless(); l != "" {
+	if l := p.cluster.Unavailable(); l != "" {
 		return "; " + l + ": no quorum of replicas is reachable"
 	}
 	n, most := p.collector.Barren()
@@ -461,7 +461,7 @@ func (p *progressMonitor) nearLivelock() message.Message {
 	if p.report.result.AbortRatio < 0.95 {
 		return nil
 	}
-	if l := p.cluster.Leaderless(); l != "" {
+	if l := p.cluster.Unavailable(); l != "" {
 		return message.Text("; " + l) // the outage explains the aborts
 	}
 	return message.Sprintf("; near livelock, with at least 95%% of attempts aborted %v", p.explainAborts(p.abortsEver.Commonest()))
@@ -516,7 +516,7 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 	case stopZeroTimeLoop:
 		p.failZeroTime(len(open))
 	case stopNoLeader:
-		p.report.fail(reports.VerdictStalled, "clients could not start: %s after %s of virtual time", p.cluster.Leaderless(), units.Duration(spec.ElectionBound))
+		p.report.fail(reports.VerdictStalled, "clients could not start: %s after %s of virtual time", p.cluster.Unavailable(), units.Duration(spec.ElectionBound))
 	case stopInterrupted:
 		p.report.fail(reports.VerdictCutShort, "interrupted after %d requests", p.clients.Ended())
 	case notStopped:

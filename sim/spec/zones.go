@@ -112,12 +112,12 @@ func roundTrips(net *netsim.Config) func(a, b int) time.Duration {
 	return func(a, b int) time.Duration { return net.RoundTrip(netsim.Zone(a), netsim.Zone(b)) }
 }
 
-// PrimaryZones returns the best zones for the run's services, which go to the first of them; see zones.Layout.Primaries.
+// PrimaryZones returns the best zones for the run's services, which go to the first of them; see zones.Layout.ServiceZones.
 // REQUIRES: Zones returns no error.
 func (r *Run) PrimaryZones() []int {
 	net, _ := netsim.Preset(r.Network, 1)
 	l, _ := r.Zones()
-	return l.Primaries(r.Shards, roundTrips(&net))
+	return l.ServiceZones(r.Shards, roundTrips(&net))
 }
 
 // ReportedZones returns the names of the zones that have clients. It returns nil

@@ -13,6 +13,30 @@ var modeFlags = []string{"Declares", "Sequenced", "Exposes"}
 // test suites under txnproto.
 var readsModeFlags = zone{"txnproto", "!" + engine, "txnproto/engine/execmode", "!" + fileProtocols, "!" + dataChecker}
 
+// choosesMode are the files in which the clients and the nodes choose their implementations, once per run.
+var choosesMode = []string{"nodes/mode.go", engine + "/client/execution.go", engine + "/client/routing.go"}
+
+// checkModeChoice finds the tests of Protocol.Leaderless, and the uses of a particular execmode.Mode, in the other files of the
+// clients and the nodes.
+func checkModeChoice(m *Module) (out []Finding) {
+	inspectZone(m, zone{"nodes", engine + "/client"}, func(p *Package, n ast.Node) bool {
+		sel, ok := n.(*ast.SelectorExpr)
+		if !ok {
+			return true
+		}
+		constant, _ := p.Info.Uses[sel.Sel].(*types.Const)
+		isMode := constant != nil && constant.Type().String() == m.Path+"/"+engine+"/execmode.Mode"
+		if isMode || sel.Sel.Name == "Leaderless" && isProtocol(m, p.Info.TypeOf(sel.X)) {
+			finding := m.at(sel.Pos(), "a test of "+types.ExprString(sel), "let the execution or the routing do what differs")
+			if !slices.Contains(choosesMode, finding.File) {
+				out = append(out, finding)
+			}
+		}
+		return true
+	})
+	return out
+}
+
 func checkExecMode(m *Module) []Finding {
 	var out []Finding
 	for _, p := range m.Packages {

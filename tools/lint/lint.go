@@ -49,6 +49,7 @@ func Rules() []Rule {
 		{"render-ranking", "a renderer does not test again whether two values differ", checkRenderRanking},
 		{"analysis-prose", "the analysis formats numbers only for errors and the values of settings", checkAnalysisProse},
 		{"execution-mode", "the engine asks package execmode how transactions execute", checkExecMode},
+		{"mode-choice", "the clients and the nodes choose their mode and their routing once", checkModeChoice},
 		{"comment-names", "the fields and methods that the engine's comments name exist", checkCommentNames},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
 		{"public-packages", "the root package lists every package that the examples import", checkPublicPackages},

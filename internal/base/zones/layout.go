@@ -82,10 +82,10 @@ func (l *Layout) ClientZones(n int) []int {
 	return zones
 }
 
-// Primaries returns the zones that are best for what a cluster has only once, such as a timestamp oracle. That is the first
+// ServiceZones returns the zones that are best for what a cluster has only once, such as a timestamp oracle. That is the first
 // of Leaders if there are any. Otherwise it is the zones with a shard's leader that are nearest to the clients. The number
 // of clients does not matter, so that a sweep of the load moves nothing.
-func (l *Layout) Primaries(shards int, roundTrip func(a, b int) time.Duration) []int {
+func (l *Layout) ServiceZones(shards int, roundTrip func(a, b int) time.Duration) []int {
 	if l.Leaders != nil {
 		return []int{l.Leaders[0]}
 	}
@@ -94,12 +94,11 @@ func (l *Layout) Primaries(shards int, roundTrip func(a, b int) time.Duration) [
 		withLeaders = append(withLeaders, l.OfNode(replicas[0]))
 	}
 	slices.Sort(withLeaders)
-	return Nearest(slices.Compact(withLeaders), itself, l.servingClients(), roundTrip)
+	return NearestZones(slices.Compact(withLeaders), l.calledByClients(), roundTrip)
 }
 
-func itself(zone int) int { return zone }
-
-func (l *Layout) servingClients() (role Role) {
+// calledByClients returns the role of something that all clients call.
+func (l *Layout) calledByClients() (role Role) {
 	for client := range l.Cycle() {
 		role.Callers = append(role.Callers, l.OfClient(client))
 	}
@@ -123,7 +122,7 @@ func (l *Layout) NearClients(shards int, roundTrip func(a, b int) time.Duration)
 		served = l.ClientZones(shards)
 	}
 	for _, zone := range served {
-		nearest := Nearest(slices.Clone(withNodes), itself, Role{Callers: []int{zone}}, roundTrip)[0]
+		nearest := NearestZones(slices.Clone(withNodes), Role{Callers: []int{zone}}, roundTrip)[0]
 		for _, z := range withNodes {
 			if (z == nearest || roundTrip(nearest, z) <= sameRegion) && !slices.Contains(near, z) {
 				near = append(near, z)
@@ -133,7 +132,7 @@ func (l *Layout) NearClients(shards int, roundTrip func(a, b int) time.Duration)
 	if near == nil || len(near) == len(withNodes) {
 		return nil
 	}
-	central := slices.Index(near, Nearest(slices.Clone(near), itself, l.servingClients(), roundTrip)[0])
+	central := slices.Index(near, NearestZones(slices.Clone(near), l.calledByClients(), roundTrip)[0])
 	return slices.Concat(near[central:], near[:central])
 }
 

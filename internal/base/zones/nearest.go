@@ -36,3 +36,8 @@ func Nearest[T any](candidates []T, zoneOf func(T) int, role Role, roundTrip fun
 	}
 	return best
 }
+
+// NearestZones is Nearest for candidates that are zones.
+func NearestZones(candidates []int, role Role, roundTrip func(a, b int) time.Duration) []int {
+	return Nearest(candidates, func(zone int) int { return zone }, role, roundTrip)
+}

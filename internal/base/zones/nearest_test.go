@@ -32,7 +32,7 @@ func TestNearest(t *testing.T) {
 	}
 }
 
-func TestPrimaries(t *testing.T) {
+func TestServiceZones(t *testing.T) {
 	for name, c := range map[string]struct {
 		layout Layout
 		shards int
@@ -46,7 +46,7 @@ func TestPrimaries(t *testing.T) {
 		"given leaders":        {Layout{Leaders: []int{1, 2}}, 5, []int{1}},
 	} {
 		c.layout.Names, c.layout.Nodes = make([]string, 5), 5
-		if got := c.layout.Primaries(c.shards, onALine); !slices.Equal(got, c.want) {
+		if got := c.layout.ServiceZones(c.shards, onALine); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}

@@ -79,7 +79,7 @@ func TestOrderOfNotes(t *testing.T) {
 	r.Used = Used{Reconnaissance: true, Priorities: true}
 	r.Protocol = Protocol{Server: message.Text("MySQL"), Departures: []Departure{{Text: message.Text("differs")}}}
 	r.inZones(3, 3)
-	r.Placement.HasOracle, r.Placement.Primaries = true, []int{0, 1, 2}
+	r.Placement.HasOracle, r.Placement.ServiceZones = true, []int{0, 1, 2}
 	r.Settings.Loss = 0.01
 	r.Used.WaitClause = "NOWAIT"
 	r.Settings.Changed = []string{"latch"}

@@ -142,7 +142,7 @@ type Placement struct {
 	Zones                  zones.Layout // without its function RoundTrip
 	NodesWithReplicas      int
 	HasServices, HasOracle bool
-	Primaries              []int // the zones that are equally good for the services, which are in the first of them
+	ServiceZones           []int // the zones that are equally good for the services, which are in the first of them
 	DefaultOrderingZone    bool  // the protocol has a zone for global ordering, and the run does not choose it
 	// Each of these is set if the run changes the setting, but its default would place everything in the same way.
 	LeadersAsDefault, FollowersAsDefault bool

@@ -35,8 +35,8 @@ func (r *run) placementNotes() (notes []note.Note) {
 	if l.Clients == nil && s.Clients < len(l.Names) {
 		add("clients", "client-zones", l.Names[:s.Clients])
 	}
-	if p := &r.Placement; len(p.Primaries) > 1 {
-		switch first := []string{l.Names[p.Primaries[0]]}; {
+	if p := &r.Placement; len(p.ServiceZones) > 1 {
+		switch first := []string{l.Names[p.ServiceZones[0]]}; {
 		case p.DefaultOrderingZone:
 			add("global ordering", "ordering-zone", first)
 		case s.FullyReplicated: // leaders cannot be set

@@ -15,7 +15,7 @@ func (r *run) inZones(n, nodes int) {
 }
 
 func TestPlacedByOrder(t *testing.T) {
-	seven := func(r *run) { r.inZones(7, 7); r.Placement.Primaries = []int{0, 1} }
+	seven := func(r *run) { r.inZones(7, 7); r.Placement.ServiceZones = []int{0, 1} }
 	expect(t, "", seven)
 	expect(t, ": leaders in a (", seven, func(r *run) { r.Settings.Shards = 1 })
 	expect(t, "extra leaders in a (", seven, func(r *run) { r.Settings.Shards = 8 })
@@ -24,7 +24,7 @@ func TestPlacedByOrder(t *testing.T) {
 	expect(t, "global ordering in a", seven, func(r *run) { r.Placement.DefaultOrderingZone = true })
 	threshold(t, "oracle in b", []int{1}, []int{1, 2}, func(r *run, best []int) {
 		seven(r)
-		r.Placement.HasOracle, r.Placement.Primaries = true, best
+		r.Placement.HasOracle, r.Placement.ServiceZones = true, best
 	})
 	threshold(t, "services in a", true, false, func(r *run, full bool) { seven(r); r.Placement.HasServices, r.Settings.FullyReplicated = true, full })
 	expect(t, "nodes in a, b, c (", func(r *run) { r.inZones(5, 3); r.Placement.Zones.Clients = []int{0} })

@@ -66,9 +66,7 @@ func (as *abandonedCalls) expire(d *detector) {
 			if c.node == d.leaders.entries[c.shard].Node {
 				d.leaders.onTimeout(c.shard)
 			}
-			if s.c.cfg.readsReplicas() {
-				d.replicas.avoid(d, c.node)
-			}
+			d.replicas.avoid(d, c.node)
 		}
 	}
 	*as = pending

@@ -22,6 +22,7 @@ type Clients struct {
 	cluster    Cluster
 	pool       *wire.Pool // the cluster's message pool
 	cfg        Config
+	routing    routing
 	seed       rng.Seed
 	sessions   []*session
 	backoffKey uint64
@@ -97,7 +98,7 @@ type Clients struct {
 
 // New returns the clients that run workload w. They are idle until Start is called.
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
-	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
+	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, routing: newRouting(&cfg), seed: seed}
 	c.policies = cfg.Policies
 	if c.policies == nil {
 		c.policies = policies.New(policies.Selection{Retry: RetryPolicyNames[cfg.Retry.Policy], Backoff: cfg.Retry.backoff()}, seed, w.Classes())

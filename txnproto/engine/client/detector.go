@@ -244,11 +244,7 @@ func (d *detector) expire() {
 				d.avoidHost()
 			} else if c.deadline <= s.now() {
 				d.leaders.onTimeout(c.shard)
-				if s.c.cfg.Protocol.Leaderless {
-					d.replicas.avoid(d, c.node)
-				} else if b := s.branches.find(c.shard); b != nil && s.readsStale() {
-					d.replicas.avoid(d, b.node)
-				}
+				s.c.routing.onTimeout(d, c)
 			}
 		}
 		s.router.giveUp()
@@ -305,20 +301,19 @@ func (d *detector) keepAliveOutsideShards() {
 	}
 }
 
-// keepAlive sends a keepalive to the leader of shard. For a slow follower read, it asks the replica that has the read,
-// of which the leader knows nothing.
+// keepAlive sends a keepalive for the attempt's branch or call at shard.
 func (d *detector) keepAlive(shard txnproto.ShardID) {
-	s := d.s
-	node, _ := d.leaders.lookup(shard)
-	if s.c.cfg.Protocol.Leaderless {
-		node, _ = s.router.replicaFor(shard)
+	node := d.s.c.routing.keepaliveNode(d, shard)
+	d.s.router.send(d.newKeepalive(shard, node))
+}
+
+// slowCallTo returns the node of an unanswered call to shard, if that call is old enough to need a keepalive.
+func (d *detector) slowCallTo(shard txnproto.ShardID) (node txnproto.NodeID, slow bool) {
+	i := slices.IndexFunc(d.calls, func(c pendingCall) bool { return c.shard == shard })
+	if i < 0 || d.isRecent(d.s.router.sentAt) {
+		return noNode, false
 	}
-	if s.readsNearby() && !d.isRecent(s.router.sentAt) {
-		if i := slices.IndexFunc(d.calls, func(c pendingCall) bool { return c.shard == shard }); i >= 0 {
-			node = d.calls[i].node
-		}
-	}
-	s.router.send(d.newKeepalive(shard, node))
+	return d.calls[i].node, true
 }
 
 // isRecent reports whether something that began at the given time needs no keepalive yet.
@@ -380,9 +375,7 @@ func (d *detector) accept(m *wire.Message) bool {
 func (d *detector) onReset(node txnproto.NodeID) {
 	s := d.s
 	d.leaders.onReset(node)
-	if s.c.cfg.readsReplicas() {
-		d.replicas.avoid(d, node)
-	}
+	d.replicas.avoid(d, node)
 	at := max(s.now(), d.resetAt)
 	for i := range d.calls {
 		if c := &d.calls[i]; c.node == node && at < c.deadline {

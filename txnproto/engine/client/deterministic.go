@@ -34,13 +34,10 @@ func (d *deterministic) begin() { d.find(&d.claims) }
 // onClaims submits the attempt to a sequencer, now that its read/write set is known. A program that accesses no rows
 // needs no shard, so the session runs that program itself.
 func (d *deterministic) onClaims(first txnproto.ShardID) {
-	switch {
-	case first == noShard:
+	if first == noShard {
 		d.execution.begin()
-	case d.s.c.cfg.Protocol.Leaderless:
-		d.s.submitToReplicas()
-	default:
-		d.s.commit.startWith(&d.submission)
+	} else {
+		d.s.c.routing.submit(d.s)
 	}
 }
 

@@ -25,6 +25,9 @@
 // tracks the shards that the attempt has accessed and sends them its abort, and a readSet (readset.go) records its
 // reads for the checker. coordinated.go and readonly.go build the commit requests.
 //
+// The router asks the routing interface (routing.go) for the destination of a message, which is the shard's leader on
+// this path.
+//
 // The other implementations of the execution interface wrap the interactive type; newExecution lists them. Four
 // optional features work with every implementation. The code on this path checks for them, but a default run uses
 // none of them:

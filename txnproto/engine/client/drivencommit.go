@@ -45,8 +45,8 @@ type drivenCommit struct {
 	// inRound is true if the running method has used Call to begin a round: a set of parallel requests to
 	// participants.
 	inRound bool
-	// leaderless is true if the running method has used Call on a shard that has no known leader.
-	leaderless bool
+	// lacksLeader is true if the running method has used Call on a shard that has no known leader.
+	lacksLeader bool
 }
 
 // drivenCall is the state of the messages to one participant.
@@ -83,13 +83,7 @@ func (d *drivenCommit) start(s *session) {
 }
 
 // receive handles a message of the commit protocol, unless it is stale.
-func (d *drivenCommit) receive(m *wire.Message) {
-	if s := d.s; s.c.cfg.Protocol.Leaderless && m.Kind >= wire.FirstProtocolKind {
-		d.onAnswer(m)
-	} else if m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
-		d.onReply(s, m)
-	}
-}
+func (d *drivenCommit) receive(m *wire.Message) { d.s.c.routing.receive(d, m) }
 
 func (d *drivenCommit) onReply(s *session, m *wire.Message) {
 	switch {
@@ -134,10 +128,10 @@ func (d *drivenCommit) interrupt(reason txnproto.AbortReason) {
 // a shard without a leader, returned also schedules a poll for the leader. It must be called after each method of
 // the driver.
 func (d *drivenCommit) returned() {
-	if d.leaderless {
+	if d.lacksLeader {
 		d.s.router.pollLeader()
 	}
-	d.reply, d.inRound, d.leaderless = nil, false, false
+	d.reply, d.inRound, d.lacksLeader = nil, false, false
 }
 
 // endRound ends the current set of parallel calls, and stops waiting for any that are unanswered. Parallel calls
@@ -152,7 +146,7 @@ func (d *drivenCommit) endRound() {
 	for i := range d.calls {
 		d.calls[i].pending = false
 	}
-	d.unanswered, d.stamping, d.reply, d.inRound, d.leaderless = 0, false, nil, false, false
+	d.unanswered, d.stamping, d.reply, d.inRound, d.lacksLeader = 0, false, nil, false, false
 	s.router.stopWaiting()
 	s.router.cancelTimer()
 }
@@ -176,27 +170,27 @@ func (d *drivenCommit) Join(shard txnproto.ShardID) int {
 	return len(d.participants) - 1
 }
 
-// SendOutOfBand sends an out-of-band message to a shard or to a service. A message to a shard is left to
-// driverSession.SendOutOfBand. A service has no leader or term to look up, so a message to it is sent directly.
-func (d *drivenCommit) SendOutOfBand(out commit.Message) {
-	switch s := d.s; {
-	case s.c.cfg.Protocol.Leaderless:
-		d.sendToReplica(&out)
-	case out.To >= commit.Client:
-		d.driverSession.SendOutOfBand(out)
-	case !s.detector.isDown():
-		m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, noNode)
-		if d.outOfBandSent++; out.Seed == 0 {
-			out.Seed = rng.Hash(m.Key, d.outOfBandSent)
-		}
-		out.Tx, out.OutOfBand = s.tx, true
-		commitwire.Pack(m, &out)
-		m.From = commit.Client
-		if w := s.c.cfg.Watcher; w != nil && d.MayFail() && d.active() {
-			w.Sent(m, s.now(), event.Never)
-		}
-		s.c.cluster.FromClient(s.id, m)
+// SendOutOfBand sends an out-of-band message to a shard or to a service.
+func (d *drivenCommit) SendOutOfBand(out commit.Message) { d.s.c.routing.sendOutOfBand(d, out) }
+
+// sendToService sends an out-of-band message directly, because a service has no leader or term to look up.
+func (d *drivenCommit) sendToService(out *commit.Message) {
+	s := d.s
+	if s.detector.isDown() {
+		return
 	}
+	m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, noNode)
+	d.outOfBandSent++
+	if out.Seed == 0 {
+		out.Seed = rng.Hash(m.Key, d.outOfBandSent)
+	}
+	out.Tx, out.OutOfBand = s.tx, true
+	commitwire.Pack(m, out)
+	m.From = commit.Client
+	if w := s.c.cfg.Watcher; w != nil && d.MayFail() && d.active() {
+		w.Sent(m, s.now(), event.Never)
+	}
+	s.c.cluster.FromClient(s.id, m)
 }
 
 func (d *drivenCommit) Release() {
@@ -262,7 +256,7 @@ func (d *drivenCommit) Call(i int, out commit.Message) {
 	if m := d.pack(i, &out); m != nil {
 		d.s.router.call(m)
 	} else {
-		d.leaderless = true
+		d.lacksLeader = true
 	}
 }
 

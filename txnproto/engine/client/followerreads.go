@@ -66,15 +66,16 @@ func (c *Clients) OldestSnapshot() (txnproto.Timestamp, bool) {
 	return oldest, !c.closing
 }
 
-// replicaChooser routes a session's follower reads.
+// replicaChooser remembers which nodes a session should not read from. Only nearestReplica consults it, so it has no
+// effect on a session that reads at leaders.
 type replicaChooser struct {
-	// avoided lists the nodes that have left a follower read unanswered. A node is removed from the list when it
+	// avoided lists the nodes that have left a call unanswered. A node is removed from the list when it
 	// answers a keepalive.
 	avoided []txnproto.NodeID
 	probeAt event.Time
 }
 
-// nearestReplica returns the node for a follower read on shard, or false if none is known.
+// nearestReplica returns the nearest replica of shard that the session does not avoid, or false if it avoids them all.
 func (r *router) nearestReplica(shard txnproto.ShardID) (txnproto.NodeID, bool) {
 	s := r.s
 	var avoided []txnproto.NodeID
@@ -82,14 +83,7 @@ func (r *router) nearestReplica(shard txnproto.ShardID) (txnproto.NodeID, bool) 
 		d.replicas.probe(d, shard)
 		avoided = d.replicas.avoided
 	}
-	if node, ok := s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, avoided); ok {
-		return node, true
-	}
-	if s.c.cfg.Protocol.Leaderless { // All are avoided, and none is a leader. Try each again in turn.
-		s.detector.replicas.avoided = nil
-		return r.nearestReplica(shard)
-	}
-	return r.leader(shard)
+	return s.c.cluster.(replicaFinder).NearestReplica(s.id, shard, avoided)
 }
 
 // avoid stops sending follower reads to a node.

@@ -12,25 +12,26 @@ import (
 	"interleave/txnproto/engine/wire"
 )
 
-// This file has what a session does differently under txnproto.Protocol.Leaderless. It reads at the nearest replica, as
-// follower reads do. Its commit.Driver exchanges only out-of-band messages, also after their attempt has ended.
+// toReplicas is the routing of a leaderless protocol; see txnproto.Protocol.Leaderless. An attempt reads at the nearest
+// replica that answers. Its commit.Driver exchanges only out-of-band messages with the replicas, and may go on doing so
+// after the attempt has ended.
+type toReplicas struct{}
 
-// readsNearby reports whether the attempt's operations go to the nearest replica that answers.
-func (s *session) readsNearby() bool { return s.c.cfg.Protocol.Leaderless || s.readsStale() }
-
-// readsReplicas reports whether that is so for some attempts.
-func (cfg *Config) readsReplicas() bool { return cfg.Protocol.Leaderless || cfg.Staleness > 0 }
-
-// replicaFor returns the node for an operation on shard. An attempt stays with the replica that has its branch.
-func (r *router) replicaFor(shard txnproto.ShardID) (txnproto.NodeID, bool) {
+// route keeps an attempt at the replica that has its branch.
+func (toReplicas) route(r *router, shard txnproto.ShardID, _ bool) (txnproto.NodeID, bool) {
 	if b := r.s.branches.find(shard); b != nil && b.node != noNode {
 		return b.node, true
 	}
+	if node, ok := r.nearestReplica(shard); ok {
+		return node, true
+	}
+	// Every replica has failed to answer, and there is no leader to fall back on. Try each of them again in turn.
+	r.s.detector.replicas.avoided = nil
 	return r.nearestReplica(shard)
 }
 
-// submitToReplicas starts the driver on a stored procedure, with a participant for each shard that has claims.
-func (s *session) submitToReplicas() {
+// submit starts the driver, with a participant for each shard at which the procedure claims rows.
+func (toReplicas) submit(s *session) {
 	for _, claim := range s.procedure.claims.list {
 		if s.branches.find(claim.Shard) == nil {
 			s.branches.add(claim.Shard)
@@ -39,22 +40,18 @@ func (s *session) submitToReplicas() {
 	s.commit.startWith(s.driver)
 }
 
-func (d *drivenCommit) Stats() *txnproto.ControlStats {
-	return d.s.c.cluster.(interface{ ClientStats() *txnproto.ControlStats }).ClientStats()
-}
-
-// sendToReplica implements SendOutOfBand.
-func (d *drivenCommit) sendToReplica(out *commit.Message) {
+func (toReplicas) sendOutOfBand(d *drivenCommit, out commit.Message) {
 	s := d.s
 	if out.Tx.ID == 0 {
 		out.Tx = s.tx
 	}
 	m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, noNode)
-	if d.outOfBandSent++; out.Seed == 0 {
+	d.outOfBandSent++
+	if out.Seed == 0 {
 		out.Seed = rng.Hash(commit.Seed(m.Key, out.Kind, out.To), d.outOfBandSent)
 	}
 	out.OutOfBand = true
-	commitwire.Pack(m, out)
+	commitwire.Pack(m, &out)
 	m.From, m.OpSeq = commit.Client, 0
 	if out.Tx.ID == s.tx.ID && d.active() {
 		if d.cause != nil {
@@ -68,6 +65,31 @@ func (d *drivenCommit) sendToReplica(out *commit.Message) {
 		}
 	}
 	s.c.cluster.FromClient(s.id, m)
+}
+
+func (toReplicas) receive(d *drivenCommit, m *wire.Message) {
+	if m.Kind >= wire.FirstProtocolKind {
+		d.onAnswer(m)
+	} else { // the engine's own messages, such as a timestamp
+		toLeaders{}.receive(d, m)
+	}
+}
+
+func (t toReplicas) keepaliveNode(d *detector, shard txnproto.ShardID) txnproto.NodeID {
+	d.leaders.lookup(shard) // After a timeout, this probes all replicas, whose answers end their avoidance.
+	replica, _ := t.route(&d.s.router, shard, false)
+	if node, slow := d.slowCallTo(shard); slow {
+		return node
+	}
+	return replica
+}
+
+func (toReplicas) onTimeout(d *detector, c pendingCall) { d.replicas.avoid(d, c.node) }
+
+// The remaining functions are the parts of commit.Attempt that only the drivers of leaderless protocols use.
+
+func (d *drivenCommit) Stats() *txnproto.ControlStats {
+	return d.s.c.cluster.(interface{ ClientStats() *txnproto.ControlStats }).ClientStats()
 }
 
 // onAnswer passes a replica's message to the driver.
@@ -84,7 +106,8 @@ func (d *drivenCommit) onAnswer(m *wire.Message) {
 // because each request starts with the latency of the answer that has led to it.
 func (d *drivenCommit) chargeCause() {
 	m, a := d.cause, &d.s.attempt
-	if d.cause = nil; m == nil {
+	d.cause = nil
+	if m == nil {
 		return
 	}
 	if until := d.charged.Add(m.Parts.Sum() + m.Flight); until <= d.s.now() {

@@ -47,16 +47,7 @@ func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) { return
 
 // route returns the node for an operation on shard, or false if none is known.
 func (r *router) route(shard txnproto.ShardID, followerRead bool) (txnproto.NodeID, bool) {
-	switch s := r.s; {
-	case s.c.cfg.Protocol.Leaderless:
-		return r.replicaFor(shard)
-	case followerRead:
-		return r.nearestReplica(shard)
-	case s.detector != nil:
-		return s.detector.leaders.lookup(shard)
-	default:
-		return s.c.cluster.Leader(shard)
-	}
+	return r.s.c.routing.route(r, shard, followerRead)
 }
 
 // lastLeader returns the node that was last known to lead shard. Unlike leader, it never starts a search.
