@@ -178,7 +178,7 @@ func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Ma
 		ClockCatchUp:  r.stamping.Clocks != nil && r.stamping.Clocks.Moves() > 0,
 		RetryDiscount: nodes.GaveRetryDiscount(c), Pipelining: r.clients.Pipelined(), Loopback: r.net.UsedLoopback(),
 		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(), WaitClause: r.clients.WaitClause(),
-		AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
+		AutomaticClients: r.asked != nil && r.asked.AddsClients(), AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
 		Policies: r.policies.Stats, AttemptTimeout: r.progress.timeouts > 0,
 		StaticHotSet: r.timetable.given.KeepsHotSet(r.driver.elapsed(), r.clients.Requests()/uint64(r.generators())),
 	}

@@ -220,3 +220,13 @@ func TestPolicyThatNeverAdmitsIsReported(t *testing.T) {
 		}
 	}
 }
+
+// OCC has no priorities, and the queue for a client is part of the system only if the user chose the number of clients.
+func TestOnlyAChosenQueueUsesPriorities(t *testing.T) {
+	const settings = "protocol=occ network=three-zones fsync=0s keys=2000 classes=urgent:1:ops=4,rmw=1;bulk:9:ops=4,rmw=1 priority=urgent=1 rate=1500 requests=800 "
+	for clients, ignored := range map[string]bool{"": true, "clients=1000": true, "clients=12": false, "mpl=12": false} {
+		if r := runAbandoning(t, settings+clients); hasNote(r, note.PrioritiesIgnored) != ignored {
+			t.Errorf("%q: %q", clients, r.Notes)
+		}
+	}
+}

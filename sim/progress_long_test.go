@@ -14,3 +14,10 @@ func TestDefaultMaxOpenIsNotTheLimit(t *testing.T) {
 		t.Errorf("%d clients, %d rejected, throughput %v, outcome %v", r.ClientsUsed, r.TurnedAway, r.Throughput, r.Outcome())
 	}
 }
+
+func TestGivenMaxOpenIsTheLimit(t *testing.T) {
+	r := runWith(t, strings.Fields("protocol=to distribution=uniform keys=100000000 ops=1 read=1 replication=quorum network=1s rate=6000 duration=10s max-open=10000")...)
+	if r.TurnedAway < 5000 {
+		t.Errorf("%d arrivals were rejected with %d clients, want about a fifth of all", r.TurnedAway, r.ClientsUsed)
+	}
+}

@@ -38,9 +38,14 @@ func (s *Study) Predict(f *Fit) error {
 	return nil
 }
 
-// chooses reports whether the user has chosen a cost. A saved spec lists every setting, so its default does not count.
+// chooses reports whether the user has chosen a cost for any run.
 func chooses(runs []spec.Run, name string) bool {
-	return slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Changes(name) })
+	return slices.ContainsFunc(runs, func(r spec.Run) bool { return isChosen(&r, name) })
+}
+
+// isChosen reports whether a cost of a run was given, even as its default, or is the default of the spec's version.
+func isChosen(r *spec.Run, name string) bool {
+	return r.Changes(name) || r.Uses(name) && slices.Contains(r.Given(), name)
 }
 
 // unlessChosen returns a copy of settings without the costs that the user has chosen.

@@ -173,17 +173,10 @@ func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
 	if flags != nil {
 		notes = append(notes, "only the prediction, and not the real cluster, uses "+strings.Join(flags, ", "))
 	}
-	var replaced []string
 	for _, name := range describedSettings {
-		if s.Texts(name) != nil && !chooses(runs, name) {
-			replaced = append(replaced, "--"+name)
-		}
-		if chooses(runs, name) && slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.Changes(name) }) {
+		if chooses(runs, name) && slices.ContainsFunc(runs, func(r spec.Run) bool { return !isChosen(&r, name) }) {
 			notes = append(notes, "some runs set --"+name+", so it is not fitted, and the others keep its default")
 		}
-	}
-	if replaced != nil {
-		notes = append(notes, "the machines' own values replace the defaults that are given for "+strings.Join(replaced, ", "))
 	}
 	return notes
 }

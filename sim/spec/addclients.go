@@ -15,9 +15,10 @@ var baseMaxOpen, _ = strconv.Atoi(settingtable.Default(maxOpenName))
 // openLimitFor returns the default of max-open. It leaves room for a queue beside the requests of all clients.
 func openLimitFor(clients int) int { return min(max(baseMaxOpen, 2*clients), maxClients) }
 
-// RaiseClients gives a run that AddsClients more of them. A MaxOpen that has its default value follows.
+// RaiseClients gives a run that AddsClients more of them. MaxOpen follows, unless it was given.
 func (r *Run) RaiseClients(clients int) {
-	if clients > r.Clients && r.MaxOpen == openLimitFor(r.Clients) {
+	isDefault := r.MaxOpen == openLimitFor(r.Clients) && !r.origin.gives(maxOpenName)
+	if clients > r.Clients && isDefault {
 		r.MaxOpen = openLimitFor(clients)
 	}
 	r.Clients = clients

@@ -11,7 +11,7 @@ import (
 )
 
 // Command returns the command line that repeats the run. It has the settings that differ from
-// their defaults.
+// their defaults, and those that hold only because they were given.
 func (r *Run) Command() string { return r.CommandOf("run") }
 
 // CommandOf is Command for another subcommand that takes the settings of a run, such as verify.
@@ -129,6 +129,9 @@ func (c *commandLine) needsFlag(f *Field, value string) bool {
 			byDefault = one
 		}
 	}
+	if f.isPinned(r) {
+		return true
+	}
 	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || r.fixes(f.Name) || f.row.OmitDefault && !f.usedIn(r) {
 		return false
 	}
@@ -142,7 +145,7 @@ func (c *commandLine) writeLength() {
 	r := c.run
 	requests, _ := fieldNamed("requests")
 	warmup, _ := fieldNamed("warmup")
-	atDefault := func(f *Field) bool { return f.get(r) == f.defaultIn(r) }
+	atDefault := func(f *Field) bool { return f.get(r) == f.defaultIn(r) && !f.isPinned(r) }
 	if r.ExtendsRequests() && !atDefault(requests) || r.ExtendsWarmup() && !atDefault(warmup) {
 		c.writeFlag("extend", r.Get("extend"))
 		return

@@ -20,10 +20,12 @@ type defaults struct {
 	given     assignments
 	upgrade   upgrader
 	protocols []string // those of the named rows, if they are the default
+	// givenNames is the origin.given that all runs share.
+	givenNames []string
 }
 
 func defaultsOf(given assignments) defaults {
-	d := defaults{given: given, upgrade: upgraderOf(given)}
+	d := defaults{given: given, upgrade: upgraderOf(given), givenNames: given.givenSettings()}
 	if !given.has("protocol") && given.has(rowsName) {
 		d.protocols = given.rowProtocols()
 	}
@@ -146,6 +148,7 @@ func (d defaults) complete(r *Run) error {
 	d.chooseShorten(r)
 	d.chooseRunLength(r)
 	d.chooseStarvationRule(r)
+	r.origin = newOrigin(r, d.givenNames)
 	return nil
 }
 
@@ -208,6 +211,7 @@ func (t table) reset(r *Run, selected func(*Field) bool) {
 	for i := range t {
 		if f := &t[i]; selected(f) && !f.About && !f.shorthand && f.Kind != KindMap {
 			_ = f.set(r, f.defaultIn(r)) // a default is valid
+			r.origin.forget(f.Name)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
@@ -47,6 +48,16 @@ func (a assignments) imply(err error) bool {
 	return true
 }
 
+// implyOracle selects the timestamp oracle if its CPU time is given and none of the runs has one. It reports whether it
+// did. imply covers every value but the default, which causes no error where it has no effect.
+func (a assignments) implyOracle(runs []Run) bool {
+	f, _ := fieldNamed("oracle-service")
+	return a.has(f.Name) && a.impliesByDefaults() && a.imply(usage{a, runs}.checkRequirements(f))
+}
+
+// impliesByDefaults reports whether, in the spec's version, a given value selects what it requires even if it is the default.
+func (a assignments) impliesByDefaults() bool { return semver.Compare(a.version(), "0.12.0") > 0 }
+
 // implies reports whether the spec's version has the implied defaults that no formerDefault can undo.
 func (d defaults) implies() bool { return semver.Compare(d.given.version(), "0.11.0") > 0 }
 
@@ -67,24 +78,28 @@ func (d defaults) implyParams(r *Run) {
 		if use.unmet == nil || required.Param == "" || use.unmet.On != required.Param || required.Above {
 			continue
 		}
-		isFormerDefault := len(given.values) == 1 && wasDefault(use.key, given.values[0])
-		if name := use.owner.prefix + required.Param; use.owner.values[name] == "" && !use.isUnremarkable(given) && !isFormerDefault {
+		if name := use.owner.prefix + required.Param; use.owner.values[name] == "" && d.asksForEffect(&use, given) {
 			use.owner.values[name] = required.Value
 		}
 	}
 }
 
-// impliedBy has the settings whose default Run.impliedDefault may change, and the settings that it reads for each.
-var impliedBy = map[string][]string{
-	backoffMaxName:     {"backoff", networkName, regionsName, "region-delay"},
-	admissionOrderName: {"priority"},
-	maxOpenName:        {"clients"},
-	"leaders":          {clientZonesName},
-}
-
-// mayImply reports whether the given settings can change the default of another.
-func (a assignments) mayImply(setting string) bool {
-	return slices.ContainsFunc(impliedBy[setting], a.has) || setting == "distribution" && a.impliedDistribution() != ""
+// asksForEffect reports whether the values that a parameter is given show that the user wants it to have an effect.
+func (d defaults) asksForEffect(use *paramUse, given assignment) bool {
+	switch value := given.values[0]; {
+	case len(given.values) > 1:
+		return true
+	case given.source < fromSpecFile: // The file was written for another program.
+		return false
+	case wasDefault(use.key, value): // A script adds it to all its commands, to keep their results.
+		return false
+	case value == use.Canonical(use.Default):
+		// A switch in its usual position, or a zero, describes the run without the requirement just as well.
+		isAmount := use.Kind != param.Bool && value != "0" && value != "0s"
+		return isAmount && d.given.impliesByDefaults()
+	default:
+		return true
+	}
 }
 
 // chooseBackoffMax sets the default limit of the backoff. That needs the network, which a sweep chooses later.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/settingtable"
@@ -12,7 +13,7 @@ import (
 )
 
 // MarshalJSON writes the settings under their names in a spec file, in the order of Fields. It omits
-// unset and unused settings, and the paths of output files.
+// unset and unused settings, the defaults that will follow the number of clients, and the paths of output files.
 func (r Run) MarshalJSON() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteByte('{')
@@ -21,7 +22,7 @@ func (r Run) MarshalJSON() ([]byte, error) {
 		text := f.get(&r)
 		// The JSON is also a spec file. It gives the warm-up, which turns off shorten unless that is given too.
 		omitted := f.row.OmitDefault && f.Name != shortenName && text == f.Default && text == f.defaultIn(&r)
-		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || omitted {
+		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || omitted || f.followsLoad(&r) {
 			continue
 		}
 		if b.Len() > 1 {
@@ -46,6 +47,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	*r = Run{Bandwidth: Unset, RPCsInFlight: Unset}
+	var stated []*Field // those of followLoad
 	_, hasSQL := raw[pgbench.FilesName]
 	for i := range fieldTable {
 		f := &fieldTable[i]
@@ -60,12 +62,19 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			if f.Name == starvationRuleName { // its default follows the threshold
 				continue
 			}
-			if err := f.set(r, cmp.Or(f.row.IfAbsent, f.firstDefault())); err != nil {
+			value := cmp.Or(f.row.IfAbsent, f.firstDefault())
+			if r.Peak && slices.Contains(followLoad, f.Name) {
+				value = f.defaultIn(r)
+			}
+			if err := f.set(r, value); err != nil {
 				return err
 			}
 			continue
 		}
 		delete(raw, f.Name)
+		if slices.Contains(followLoad, f.Name) {
+			stated = append(stated, f)
+		}
 		if err := f.setJSON(r, v); err != nil {
 			return err
 		}
@@ -79,6 +88,11 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 	}
 	if r.Duration > 0 {
 		r.Requests = 0
+	}
+	for _, f := range stated {
+		if f.awaitsLoad(r) { // MarshalJSON would have omitted it, had it not been given.
+			r.origin.give(f.Name)
+		}
 	}
 	return r.ApplyFixedSettings()
 }

@@ -23,7 +23,7 @@ func logWritesField() Field {
 	return choiceField(Field{
 		Name: logWritesName, Group: groupCluster, alternatives: usualValues,
 		Choices: oneOf(writesBlocking, writesAsync),
-		Help:    "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do)",
+		Help:    "what a replica does while it syncs its log: blocking (nothing, as in hashicorp/raft) or async (it accepts entries and commits; the default of systems that do, and of the protocols compared with them)",
 	}, func(r *Run) *string { return &r.LogWrites })
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/settingtable"
+	"interleave/internal/base/shell"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/peakload"
 	"interleave/reports/result"
@@ -74,22 +75,32 @@ func AtLoad(r *Run, clients int) Run {
 	at := r.Clone()
 	at.Clients, at.Peak, at.SubjectTo = clients, false, ""
 	rescaleLength(r, &at)
+	at.origin = newOrigin(&at, r.Given())
 	return at
 }
 
-// AtPeak is the inverse of AtLoad: it returns the run that searches for its load, under a condition or "".
-func AtPeak(r *Run, subjectTo string) Run {
-	at := r.Clone()
-	at.Clients, at.Peak, at.SubjectTo = baseClients, true, subjectTo
-	rescaleLength(r, &at)
+// AtPeak is the inverse of AtLoad: it returns the run that asks for the search which has found the load of r.
+func AtPeak(r *Run, found *result.Peak) Run {
+	// A minimum that was given can equal the default at the peak, so only the command of the search tells them apart.
+	atLoad, search := *r, shell.ParseCommand(found.Command)
+	for _, name := range []string{extendWarmup, extendRequests} {
+		if search.Has(name) {
+			atLoad.origin.give(name)
+		}
+	}
+	at := atLoad.Clone()
+	at.Clients, at.Peak, at.SubjectTo = baseClients, true, found.SubjectTo
+	at.Shorten = at.Shorten && !search.Has(shortenName) // A run with few clients does not store that it was false.
+	rescaleLength(&atLoad, &at)
 	return at
 }
 
-// rescaleLength gives changed its own minimum warm-up and window, where r has its own.
+// rescaleLength gives changed the default minimums of its warm-up and window, except those that were given for r.
 func rescaleLength(r, changed *Run) {
 	automatic := map[string]bool{extendWarmup: r.ExtendsWarmup(), extendRequests: r.ExtendsRequests()}
 	for _, name := range []string{extendWarmup, extendRequests} {
-		if f, _ := fieldNamed(name); automatic[name] && f.get(r) == f.minimumAtPeak(r) {
+		f, _ := fieldNamed(name)
+		if isDefault := f.get(r) == f.minimumAtPeak(r) && !r.origin.gives(name); automatic[name] && isDefault {
 			_ = f.set(changed, f.minimumAtPeak(changed)) // a default is valid
 		}
 	}

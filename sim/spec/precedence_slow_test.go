@@ -3,7 +3,6 @@
 package spec
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -34,7 +33,7 @@ func TestPrintedSpecRoundTrips(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s %s: %v in\n%s", a, b, err, text)
 		}
-		if d := cmp.Diff(fmt.Sprintf("%+v", runs), fmt.Sprintf("%+v", same)); d != "" {
+		if d := cmp.Diff(dump(runs...), dump(same...)); d != "" {
 			t.Errorf("%s %s: other runs: %s", a, b, d)
 		}
 		if d := cmp.Diff(text, again.YAML()); d != "" {

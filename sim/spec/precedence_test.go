@@ -14,9 +14,9 @@ import (
 	"interleave/internal/testutil/suite"
 )
 
-// settings is a sample of valid specs: every workload, mix and distribution, sweeps, open loops and
+// sampleSpecs is a sample of valid specs: every workload, mix and distribution, sweeps, open loops and
 // files.
-func settings(t *testing.T) []string {
+func sampleSpecs(t *testing.T) []string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "workload")
 	text := "recordcount=500\noperationcount=300\nreadproportion=0.25\nupdateproportion=0.75\nrequestdistribution=latest\nhotspotdatafraction=0.1\n"
@@ -84,10 +84,10 @@ func pairsOf(text string) []string {
 	return pairs
 }
 
-// inPairs calls f with each entry of settings alone, and with a sample of the pairs of entries.
+// inPairs calls f with each entry of sampleSpecs alone, and with a sample of the pairs of entries.
 func inPairs(t *testing.T, f func(a, b string)) {
 	t.Helper()
-	all := settings(t)
+	all := sampleSpecs(t)
 	for i, a := range all {
 		for j, b := range all {
 			if i == 0 || j == 0 || (i+j)%17 == 0 {
@@ -230,7 +230,7 @@ func TestDefaultsAreIndependent(t *testing.T) {
 				}
 			}
 			same, err := again.Expand()
-			if err != nil || cmp.Diff(fmt.Sprintf("%+v", runs), fmt.Sprintf("%+v", same)) != "" {
+			if err != nil || cmp.Diff(dump(runs...), dump(same...)) != "" {
 				t.Errorf("workload %s, %s given as %v, its default: other runs, %v", w, f.Name, values, err)
 			}
 		}

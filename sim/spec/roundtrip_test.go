@@ -2,7 +2,6 @@ package spec
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"strconv"
 	"strings"
@@ -36,7 +35,7 @@ func TestYAMLRoundTrip(t *testing.T) {
 	if errA != nil || errB != nil {
 		t.Fatal(errA, errB)
 	}
-	if d := cmp.Diff(fmt.Sprintf("%+v", a), fmt.Sprintf("%+v", b)); d != "" {
+	if d := cmp.Diff(dump(a...), dump(b...)); d != "" {
 		t.Error(d)
 	}
 }
@@ -115,7 +114,7 @@ func TestRunJSONRoundTrip(t *testing.T) {
 			if err := json.Unmarshal(b, &back); err != nil {
 				t.Fatalf("%v in %s", err, b)
 			}
-			if d := cmp.Diff(fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", back)); d != "" {
+			if d := cmp.Diff(dump(r), dump(back)); d != "" {
 				t.Error(d)
 			}
 			// A run's JSON is a spec file that produces that run.
@@ -127,7 +126,7 @@ func TestRunJSONRoundTrip(t *testing.T) {
 			if err != nil || len(runs) != 1 {
 				t.Fatalf("%d runs, %v from %s", len(runs), err, b)
 			}
-			if d := cmp.Diff(fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", runs[0])); d != "" {
+			if d := cmp.Diff(dump(r), dump(runs[0])); d != "" {
 				t.Error(d)
 			}
 		}
@@ -143,7 +142,7 @@ func TestCommandRepeatsTheRun(t *testing.T) {
 	for _, set := range [][]string{{}, {"duration=2s", "warmup=0s"}, {"workload=two-transfers"}, {"mix=d"}, {"keys=77", "workload-param=scan-length-max=9"}} {
 		for _, r := range mustExpand(t, set...) {
 			back := mustExpand(t, parseCommand(t, r.Command())...)
-			if len(back) != 1 || fmt.Sprintf("%+v", back[0]) != fmt.Sprintf("%+v", r) {
+			if len(back) != 1 || dump(back[0]) != dump(r) {
 				t.Errorf("%s gives\n%+v\nwant\n%+v", r.Command(), back, r)
 			}
 		}

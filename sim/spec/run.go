@@ -23,6 +23,7 @@ type Run struct {
 	History string
 
 	extension extension
+	origin    origin
 }
 
 // DefaultRun returns a run of the protocol with all other settings at their defaults. If a default has
@@ -48,7 +49,8 @@ func (r *Run) Clone() Run {
 }
 
 // Set changes one setting, named as in a spec file. It accepts a single value, even for a setting that
-// can be swept.
+// can be swept. The value holds even if it equals the default: the run does not extend a given length, or add to
+// given clients.
 func (r *Run) Set(name, value string) error {
 	f, err := fieldNamed(name)
 	if err != nil {
@@ -60,8 +62,12 @@ func (r *Run) Set(name, value string) error {
 	if err := r.ApplyFixedSettings(); err != nil {
 		return err
 	}
-	if name == extendWarmup || name == extendRequests { // an explicit value is not extended
+	r.origin.give(name)
+	switch name {
+	case extendWarmup, extendRequests:
 		r.extend(r.ExtendsWarmup() && name != extendWarmup, r.ExtendsRequests() && name != extendRequests)
+	case "clients":
+		r.AddClients = r.AddClients && r.origin.gives(addClientsName)
 	}
 	return nil
 }

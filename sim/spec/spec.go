@@ -19,7 +19,7 @@
 //	sweep          enumerates the combinations of values
 //	rowSweep       selects the runs of the named rows, and adds those that the rows set themselves
 //	conditionals   supply settings to some runs, such as those of a testbed's configuration for one protocol
-//	defaults       completes each run
+//	defaults       completes each run, and records its origin: which of its settings were given
 //	upgrader       applies the defaults of an earlier release, which releases.go lists
 //	usage          rejects settings that have no effect in any run
 //	compatibility  finds runs whose components do not work together, which a sweep skips
@@ -30,6 +30,7 @@ package spec
 
 import (
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -120,18 +121,30 @@ func (s *Spec) Texts(name string) []string {
 	return nil
 }
 
-// AtDefault reports whether the runs would be the same if the setting had not been given. If its
-// default depends on the run, any explicit value counts as a change.
+// AtDefault reports whether a setting can be left out: it is not given, or it has its usual default, and the runs
+// would be the same without it.
 func (s *Spec) AtDefault(name string) bool {
 	f, err := fieldNamed(name)
 	if err != nil || !s.given.has(name) {
 		return err == nil && f.Kind != KindMap
 	}
-	hasOwnDefault := func(protocol string) bool { return protocolDefault(protocol, name) != "" }
-	followsZones := (name == "machines" || name == "shards") && (s.given.has(networkName) || s.given.has(regionsName))
-	return s.Get(name) == f.Default && name != "requests" && name != "warmup" && !followsZones &&
-		!s.given.mayImply(name) &&
-		!slices.ContainsFunc(s.given.compared(), hasOwnDefault)
+	if s.Get(name) != f.Default {
+		return false
+	}
+	without := maps.Clone(s.given)
+	delete(without, name)
+	return slices.Equal(s.commandsUnder(maps.Clone(s.given)), s.commandsUnder(without))
+}
+
+// commandsUnder returns the commands of the runs that s would have under other assignments, which it may change. It
+// returns nil if they are invalid.
+func (s *Spec) commandsUnder(given assignments) (commands []string) {
+	trial := Spec{Files: s.Files, MaxRuns: s.MaxRuns, given: given, overrides: overrides{}, workloads: s.workloads}
+	runs, _ := trial.Expand()
+	for i := range runs {
+		commands = append(commands, runs[i].Command())
+	}
+	return commands
 }
 
 // Expand validates the spec and returns its runs in the order of the report, in which the protocol
@@ -145,6 +158,9 @@ func (s *Spec) Expand() ([]Run, error) {
 	resolveYCSBSkew(s.given, s.overrides)
 	s.notes.warnOfYCSBClient(s.given)
 	runs, err := s.tryExpand()
+	if err == nil && s.given.implyOracle(runs) {
+		runs, err = s.tryExpand()
+	}
 	for err != nil {
 		if note, ok := s.overrides.resolve(err, s.given); ok {
 			s.notes.messages = append(s.notes.messages, message.Text(note))

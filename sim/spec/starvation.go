@@ -26,15 +26,6 @@ func starvationRuleField() Field {
 		Choices: oneOf(result.RuleOvertaken, result.RuleLate),
 		Help:    "which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after",
 	}, func(r *Run) *string { return &r.StarvationRule })
-	// The default is not stored, so that it still follows a threshold that a program sets later.
-	set := f.set
-	f.set = func(r *Run, rule string) error {
-		if rule == r.defaultStarvationRule() {
-			r.StarvationRule = ""
-			return nil
-		}
-		return set(r, rule)
-	}
 	f.get = func(r *Run) string { return cmp.Or(r.StarvationRule, r.defaultStarvationRule()) }
 	return f
 }
@@ -47,7 +38,9 @@ func (r *Run) defaultStarvationRule() string {
 	return result.RuleOvertaken
 }
 
-// chooseStarvationRule sets the rule again, now that the threshold on which its default depends is known.
+// chooseStarvationRule clears a rule that was not given, so that it follows a threshold which a program sets later.
 func (d defaults) chooseStarvationRule(r *Run) {
-	d.setAgain(starvationRuleName, r)
+	if !d.given.has(starvationRuleName) {
+		r.StarvationRule = ""
+	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
+	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 )
@@ -34,6 +35,9 @@ func StoredRun(settings []byte, version string) (Run, error) {
 	given, ok := releaseOfResult(version)
 	if !ok {
 		return r, nil
+	}
+	if semver.Compare(given.version(), "0.12.0") <= 0 { // Such a run states max-open even if it followed the clients.
+		r.origin = origin{}
 	}
 	var present map[string]json.RawMessage
 	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
@@ -88,6 +92,7 @@ func CurrentCommand(stored string) string {
 func (r *Run) ExperimentKey() string {
 	bare := r.Clone()
 	bare.Shorten, bare.RunLength = true, lengthSingle
+	bare.origin = origin{} // Up to version 0.12, a run did not know that a default was given.
 	for i, owner := range paramOwnersOf(&bare) {
 		for j := range owner.declared {
 			d := &owner.declared[j]

@@ -102,7 +102,7 @@ var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(),
 type table []Field
 
 // newTable concatenates groups of fields, and binds them to their rows. It makes the settings that affect a run
-// sweepable, and prefixes each field's help with the heading of its first requirement.
+// sweepable. It adds to each field's help the heading of its first requirement, and whether a system can fix it.
 func newTable(groups ...[]Field) table {
 	t := slices.Concat(groups...)
 	for i := range t {
@@ -117,6 +117,9 @@ func newTable(groups ...[]Field) table {
 		}
 		if len(f.requires) > 0 && f.requires[0].Heading != nil {
 			f.help = message.Sprintf("%v: %v", f.requires[0].Heading, f.help)
+		}
+		if f.row.Fixable {
+			f.help = message.Sprintf("%v; a system's model may fix it", f.help)
 		}
 		f.Help = f.help.String()
 	}
@@ -160,7 +163,7 @@ func timestampFields() []Field {
 		durationField(Field{
 			Name: "clock-skew", Group: groupTimestamps, alternatives: usualOr("20ms"),
 			enabledBy: Change{Setting: "timestamps", Value: client.FromClock.String()},
-			Help:      "maximum clock offset; each client's offset is uniform within ± this value",
+			Help:      "maximum clock offset; each client's offset is uniform within ± this value; the default is " + units.Duration(systemClockSkew) + " for spanner, cockroach and tapir, which always use clocks",
 		}, func(r *Run) *time.Duration { return &r.ClockSkew }),
 		floatField(Field{
 			Name: "clock-drift", Group: groupTimestamps, alternatives: usualOr("200"), Max: clock.MaxDrift,
@@ -276,7 +279,7 @@ func clientFields() []Field {
 		addClientsField(),
 		intField(Field{
 			Name: maxOpenName, Group: groupClients, Min: 1, Max: maxClients, load: true,
-			Help: "maximum outstanding requests; further arrivals are rejected and counted; the default rises to twice the number of clients",
+			Help: "maximum outstanding requests; further arrivals are rejected and counted; unless it is given, it rises to twice the number of clients",
 		}, func(r *Run) *int { return &r.MaxOpen }),
 		intField(Field{
 			Name: "per-client", Group: groupClients, Max: 1e6, load: true,
@@ -352,7 +355,7 @@ func clusterFields() []Field {
 		choiceField(Field{
 			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues,
 			Choices: oneOf(syncSerial, syncParallel),
-			Help:    "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
+			Help:    "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do, and of the protocols compared with them)",
 		}, func(r *Run) *string { return &r.LeaderSync }),
 		logWritesField(),
 		rpcsInFlightField(),

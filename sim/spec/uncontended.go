@@ -109,6 +109,7 @@ func (r *Run) Uncontended() Run {
 	u := r.Clone()
 	u.Duration = 0 // it has no default, so reset leaves it unchanged
 	fieldTable.reset(&u, (*Field).ShapesLoad)
+	u.StarvationRule = "" // its default is not stored
 	// Keep a time limit below the default, which could overflow the epoch counter of a protocol with short
 	// epochs. One minute is always safe: even the shortest epoch allows several minutes.
 	u.MaxVirtualTime = min(u.MaxVirtualTime, max(r.MaxVirtualTime, time.Minute))

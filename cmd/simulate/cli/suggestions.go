@@ -102,7 +102,7 @@ func sweepOf(results []*reports.Result) (s *spec.Spec, runs []spec.Run) {
 				return nil, nil
 			}
 			if r.Peak != nil {
-				run = spec.AtPeak(&run, r.Peak.SubjectTo)
+				run = spec.AtPeak(&run, r.Peak)
 			}
 			runs = append(runs, run)
 		}

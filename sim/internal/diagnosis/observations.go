@@ -129,6 +129,7 @@ type Used struct {
 
 	AdmissionDelay        bool // a node delayed a new transaction
 	AdmissionWithoutShard bool // a node that leads no shard admitted a transaction
+	AutomaticClients      bool // the simulator, and not the user, chose the number of clients of an open loop
 }
 
 // Pauses describes the think times of the workload.

@@ -17,12 +17,16 @@ func (r *run) notePriorities() {
 	}
 	order := r.Settings.Policies.Admission
 	byArrival := order == "fifo" || registry.Is(registry.Admission, order, "lifo")
+	hasLongQueue := (r.Settings.MPL > 0 || r.Settings.Rate > 0) && r.share(wire.PartAdmission) >= longQueue
+	// If the simulator chooses the number of clients, the queue for them is no part of the user's system.
+	hasOwnQueue := r.Settings.MPL > 0 || !r.Used.AutomaticClients
+	queueUses := !byArrival && r.Used.Policies.Reordered && hasLongQueue && hasOwnQueue
 	// Nothing tells whether another module's policy reads them.
-	policyMayUse := !byArrival && r.Used.Policies.Reordered || slices.ContainsFunc(r.Extensions, func(e registry.Extension) bool { return e.Kind.IsPolicy() })
-	if !r.Protocol.Priorities && !policyMayUse {
+	policyMayUse := slices.ContainsFunc(r.Extensions, func(e registry.Extension) bool { return e.Kind.IsPolicy() })
+	if !r.Protocol.Priorities && !queueUses && !policyMayUse {
 		r.note(note.PrioritiesIgnored, note.Args{})
 	}
-	if hasQueue := r.Settings.MPL > 0 || r.Settings.Rate > 0; hasQueue && byArrival && r.share(wire.PartAdmission) >= longQueue {
+	if hasLongQueue && byArrival {
 		r.note(note.QueueIgnoresPriorities, note.Args{Changes: note.Changes{}.Set("admission-order", "priority")})
 	}
 }

@@ -40,7 +40,7 @@ func RequestedRun(r *result.Result) (spec.Run, error) {
 	if err != nil || r.Peak == nil {
 		return run, err
 	}
-	return spec.AtPeak(&run, r.Peak.SubjectTo), nil
+	return spec.AtPeak(&run, r.Peak), nil
 }
 
 // Missing returns the commands of the runs that the comparisons in directories ask for, and that are not among results.
