@@ -56,7 +56,6 @@ import "embed"
 //go:embed internal/base/memory/*[^_]????.go internal/base/memory/*[^t].go
 //go:embed internal/base/message/*[^_]????.go internal/base/message/*[^t].go
 //go:embed internal/base/names/*[^_]????.go internal/base/names/*[^t].go
-//go:embed internal/base/note/*[^_]????.go internal/base/note/*[^t].go
 //go:embed internal/base/outdir/*[^_]????.go internal/base/outdir/*[^t].go
 //go:embed internal/base/param/*[^_]????.go internal/base/param/*[^t].go
 //go:embed internal/base/parts/*[^_]????.go internal/base/parts/*[^t].go
@@ -104,6 +103,7 @@ import "embed"
 //go:embed reports/analysis/collect/*[^_]????.go reports/analysis/collect/*[^t].go
 //go:embed reports/analysis/dimension/*[^_]????.go reports/analysis/dimension/*[^t].go
 //go:embed reports/analysis/gate/*[^_]????.go reports/analysis/gate/*[^t].go
+//go:embed reports/analysis/loadlimit/*[^_]????.go
 //go:embed reports/analysis/metric/*[^_]????.go reports/analysis/metric/*[^t].go reports/analysis/metric/set.go
 //go:embed reports/analysis/outcome/*[^_]????.go reports/analysis/outcome/*[^t].go
 //go:embed reports/analysis/peakload/*[^_]????.go reports/analysis/peakload/*[^t].go
@@ -118,12 +118,12 @@ import "embed"
 //go:embed reports/analysis/steady/*[^_]????.go reports/analysis/steady/*[^t].go
 //go:embed reports/analysis/tally/*[^_]????.go reports/analysis/tally/*[^t].go
 //go:embed reports/analysis/tunereport/*[^_]????.go reports/analysis/tunereport/*[^t].go
+//go:embed reports/finding/*[^_]????.go reports/finding/*[^t].go
 //go:embed reports/internal/details/*[^_]????.go reports/internal/details/*[^t].go
 //go:embed reports/internal/diagram/*[^_]????.go reports/internal/diagram/*[^t].go reports/internal/diagram/font.go
 //go:embed reports/render/answer/*[^_]????.go reports/render/answer/*[^t].go reports/render/answer/part.go
 //go:embed reports/render/caltext/*[^_]????.go
 //go:embed reports/render/caption/*[^_]????.go reports/render/caption/*[^t].go
-//go:embed reports/render/caveattext/*[^_]????.go reports/render/caveattext/*[^t].go
 //go:embed reports/render/changes/*[^_]????.go reports/render/changes/*[^t].go reports/render/changes/text.go
 //go:embed reports/render/chartkind/*[^_]????.go reports/render/chartkind/*[^t].go
 //go:embed reports/render/charts/*[^_]????.go reports/render/charts/*[^t].go
@@ -150,6 +150,7 @@ import "embed"
 //go:embed reports/render/svgtext/*[^_]????.go
 //go:embed reports/render/tunetext/*[^_]????.go reports/render/tunetext/*[^t].go
 //go:embed reports/result/*[^_]????.go reports/result/*[^t].go
+//go:embed reports/result/note/*[^_]????.go reports/result/note/*[^t].go
 //go:embed reports/timeline/*[^_]????.go reports/timeline/*[^t].go
 //go:embed sim/*[^_]????.go sim/*[^t].go
 //go:embed sim/fuzz/fuzzer/*[^_]????.go sim/fuzz/fuzzer/*[^t].go

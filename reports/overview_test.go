@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/overview"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 )
 
@@ -24,7 +25,7 @@ func TestDoubtfulFigures(t *testing.T) {
 		fake.SetNotes(r, "harmless")
 		if seed >= 2 {
 			r.Evidence().Drifts = true
-			r.AddNotes(note.Unsteady.With(note.Args{Detail: "requests are still open"}))
+			r.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: "requests are still open"}))
 		}
 		results = append(results, r)
 	}

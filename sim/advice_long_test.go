@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 )
 
 // This test tries each piece of advice in more runs and with several seeds. Not every run gives the advice, but
@@ -41,7 +41,7 @@ func TestBackoffIsNotAdvisedInVain(t *testing.T) {
 	} {
 		flags := strings.Fields(worldwide + settings)
 		r := runFlags(t, append(flags, "backoff-max=100ms"))
-		if longer := runFlags(t, append(flags, "backoff-max=3s")); r.AbortRatio < 0.5 || raisesThroughput(r, longer) || hasNote(r, note.ShortBackoff) {
+		if longer := runFlags(t, append(flags, "backoff-max=3s")); r.AbortRatio < 0.5 || raisesThroughput(r, longer) || hasNote(r, finding.ShortBackoff) {
 			t.Errorf("%s: %.1f txn/s, and %.1f with a longer backoff; abort rate %.2f, notes %q", settings, r.Throughput, longer.Throughput, r.AbortRatio, r.Notes)
 		}
 	}

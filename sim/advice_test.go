@@ -8,9 +8,10 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/render/runtext"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 )
 
@@ -53,11 +54,11 @@ func steady(_, after *reports.Result) bool {
 }
 
 func wellMeasured(before, after *reports.Result) bool {
-	return steady(before, after) && !hasNote(after, note.WarmupTooShort, note.WindowTooShort)
+	return steady(before, after) && !hasNote(after, finding.ShortWindow)
 }
 
 func falseTimeouts(r *reports.Result) uint64 {
-	n, _ := note.Find(r.NoteDetails, note.FalseTimeouts)
+	n, _ := note.Find(r.NoteDetails, finding.FalseTimeouts)
 	return n.Args.Count
 }
 
@@ -89,7 +90,7 @@ const (
 )
 
 var allAdvice = []advice{{
-	kind: note.WarmupTooShort, helped: wellMeasured,
+	kind: finding.ShortWindow, phrase: "the warm-up", helped: wellMeasured,
 	quick: slowOps + "warmup=0s requests=60",
 	more: []string{
 		slowOps + "warmup=10ms duration=1s", slowOps + "warmup=10ms precision=20% requests=50",
@@ -97,78 +98,78 @@ var allAdvice = []advice{{
 		oneShard + "workload-param=op-think=1m clients=2 warmup=1s duration=20m",
 	},
 }, {
-	kind: note.WarmupBeforeStart, helped: gone(note.WarmupBeforeStart),
+	kind: finding.WarmupBeforeStart, helped: gone(finding.WarmupBeforeStart),
 	quick: oneShard + "network=0s fsync=0s cpu-op=1us cpu-commit=1us cpu-message=0s warmup=200us requests=300",
 }, {
-	kind: note.WindowTooShort, helped: wellMeasured,
+	kind: finding.ShortWindow, phrase: "the measurement window", helped: wellMeasured,
 	quick: slowOps + "warmup=1s requests=8",
 	more:  []string{slowOps + "warmup=1s duration=1300ms", worldwide + "theta=0.5 warmup=20s requests=100", skewedKeys + "protocol=si warmup=2s requests=500"},
 }, {
-	kind: note.Unsteady, phrase: "biases results towards fast requests", helped: steady,
+	kind: finding.Unsteady, phrase: "biases results towards fast requests", helped: steady,
 	more: []string{skewedKeys + "clients=300 ops=1 theta=0.99 warmup=10ms requests=1500", skewedKeys + "protocol=si clients=100 warmup=50ms requests=1000"},
 }, {
-	kind: note.Unsteady, phrase: "txn/s for the first", helped: steady,
+	kind: finding.Unsteady, phrase: "txn/s for the first", helped: steady,
 	more: []string{
 		oneShard + "rate=500 clients=1000 workload-param=op-think=300ms warmup=0s duration=4s",
 		skewedKeys + "clients=60 theta=0.99 ops=1 warmup=0s duration=300ms",
 		"replication=quorum distribution=uniform clients=300 think=uniform:300ms,900ms warmup=0s duration=5s",
 	},
 }, {
-	kind: note.Unsteady, phrase: "so the data disks", helped: func(_, after *reports.Result) bool { return !after.Unstable() },
+	kind: finding.Unsteady, phrase: "so the data disks", helped: func(_, after *reports.Result) bool { return !after.Unstable() },
 	relaxed: map[string]string{"data-disks": "64", "page-io": "50us"},
 	more:    []string{oneShard + "clients=4 page-io=5ms buffer-hits=1 requests=1000"},
 }, {
-	kind: note.NothingCommitted, helped: func(_, after *reports.Result) bool { return after.Committed >= 10 },
+	kind: finding.NothingCommitted, helped: func(_, after *reports.Result) bool { return after.Committed >= 10 },
 	quick: slowOps + "warmup=0s duration=20ms",
 	more:  []string{oneShard + "rate=0.1 duration=200ms", oneShard + "clients=1 think=30s duration=1s", worldwide + "warmup=0s duration=100ms"},
 }, {
-	kind: note.RareClass, helped: gone(note.RareClass),
+	kind: finding.RareClass, helped: gone(finding.RareClass),
 	quick: "replication=none distribution=uniform workload=bank clients=2 workload-param=audit=0.02 workload-param=audit-keys=2 warmup=50ms requests=200",
 	more:  []string{"replication=none workload=tpcc clients=2 warmup=1s requests=100", "replication=none workload=tpcc clients=2 warmup=1s duration=1500ms"},
 }, {
-	kind: note.PrecisionMissed, helped: gone(note.PrecisionMissed),
+	kind: finding.PrecisionMissed, helped: gone(finding.PrecisionMissed),
 	quick: oneShard + "clients=2 precision=5% requests=300",
 	more:  []string{skewedKeys + "protocol=occ precision=3% requests=4000", oneShard + "rate=500 precision=2% duration=4s"},
 }, {
-	kind: note.NoStarvationThreshold,
+	kind: finding.NoStarvationThreshold,
 	helped: func(_, after *reports.Result) bool {
 		return after.Starvation.Threshold.AfterNS > after.Latency.P99NS
 	},
 	quick: onlyLinks + "replication=none network=0s protocol=to timestamps=oracle oracle-service=1ms clients=2 requests=50",
 }, {
-	kind: note.FaultInWarmup, helped: gone(note.FaultInWarmup),
+	kind: finding.FaultInWarmup, helped: gone(finding.FaultInWarmup),
 	quick: aFault + "fault=pause:n3@100ms warmup=200ms duration=400ms",
 	more:  []string{aFault + "fault=pause:n3@100ms warmup=2s", "clients=2 distribution=uniform think=20ms fault=crash:n2@0s+2s warmup=1s"},
 }, {
-	kind: note.FalseTimeouts, helped: func(before, after *reports.Result) bool { return 10*falseTimeouts(after) < falseTimeouts(before) },
+	kind: finding.FalseTimeouts, helped: func(before, after *reports.Result) bool { return 10*falseTimeouts(after) < falseTimeouts(before) },
 	more: []string{
 		"distribution=uniform ops=2 clients=4 think=20ms network=lognormal:2ms,1.5 rpc-timeout=30ms fault=pause:n3@4s+10ms duration=5s",
 		"distribution=uniform ops=2 clients=4 network=exp:10ms rpc-timeout=60ms fault=pause:n3@9s+10ms duration=10s",
 	},
 }, {
-	kind: note.ZonesWithoutNodes, helped: func(before, after *reports.Result) bool { return zonesWithReplicas(after) > zonesWithReplicas(before) },
+	kind: finding.ZonesWithoutNodes, helped: func(before, after *reports.Result) bool { return zonesWithReplicas(after) > zonesWithReplicas(before) },
 	quick: "replication=quorum distribution=uniform network=five-regions nodes=3 requests=5",
 	more:  []string{"network=five-regions nodes=3 distribution=uniform protocol=spanner requests=5", "network=five-regions nodes=3 distribution=uniform protocol=foundationdb requests=5"},
 }, {
-	kind: note.ZonesWithoutClients, helped: gone(note.ZonesWithoutClients),
+	kind: finding.ZonesWithoutClients, helped: gone(finding.ZonesWithoutClients),
 	quick: oneShard + "network=five-regions nodes=3 clients=2 client-zones=dallas:9+london:1 requests=5",
 	more:  []string{oneShard + "network=five-regions nodes=3 clients=2 rate=1 requests=5"},
 }, {
-	kind: note.QueueIgnoresPriorities,
+	kind: finding.QueueIgnoresPriorities,
 	helped: func(before, after *reports.Result) bool {
 		return 2*after.Classes[0].Latency.P99NS < before.Classes[0].Latency.P99NS
 	},
 	quick: "replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=1 admission-order=fifo mpl=2 requests=200",
 	more:  []string{"replication=quorum distribution=uniform classes=fg:1:ops=2;bg:1:ops=20 priority=fg=2,bg=1 admission-order=fifo cpus=1 cpu-op=400us clients=100 mpl=8 duration=10s"},
 }, {
-	kind: note.AwaitsRetries, helped: raisesThroughput,
+	kind: finding.AwaitsRetries, helped: raisesThroughput,
 	quick: "replication=none distribution=uniform protocol=aria param=fallback=true keys=100 ops=4 backoff=20ms max-attempts=5 requests=300",
 	more: []string{
 		skewedKeys + "protocol=aria param=fallback=true backoff=20ms requests=2000", skewedKeys + "protocol=aria param=fallback=true retry=adaptive requests=2000",
 		skewedKeys + "protocol=aria param=fallback=true theta=0.3 max-attempts=1 requests=2000",
 	},
 }, {
-	kind: note.ShortBackoff, helped: raisesThroughput,
+	kind: finding.ShortBackoff, helped: raisesThroughput,
 	quick: "replication=none network=five-regions nodes=5 distribution=uniform protocol=to keys=100 ops=5 rmw=0.5 clients=50 backoff-max=100ms warmup=10s duration=60s",
 	more: []string{
 		worldwide + "protocol=to ops=4 theta=0.9 clients=50 warmup=30s duration=300s",
@@ -178,86 +179,86 @@ var allAdvice = []advice{{
 		skewedKeys + "protocol=to network=three-zones workload=bank keys=20 backoff=0s warmup=1s duration=5s",
 	},
 }, {
-	kind: note.CPUSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpus": "4", "cpu-op": "50us", "cpu-commit": "200us", "cpu-check": "20us"},
+	kind: finding.CPUSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpus": "4", "cpu-op": "50us", "cpu-commit": "200us", "cpu-check": "20us"},
 	quick: busyCluster + "cpus=1 cpu-op=1ms",
 	more:  []string{busyCluster + "cpus=1 cpu-op=300us protocol=occ clients=100 requests=3000", busyCluster + "cpus=1 cpu-commit=4ms", busyCluster + "cpus=1 cpu-check=500us"},
 }, {
-	kind: note.CPUSaturated, phrase: "nodes and clients", helped: raisesThroughput, relaxed: map[string]string{"cpus": "4", "cpu-log": "200us"},
+	kind: finding.CPUSaturated, phrase: "nodes and clients", helped: raisesThroughput, relaxed: map[string]string{"cpus": "4", "cpu-log": "200us"},
 	quick: busyCluster + "shared-cpus=all cpus=1 cpu-log=2ms",
 }, {
-	kind: note.CPUSaturated, phrase: "of clients", helped: raisesThroughput, relaxed: map[string]string{"shared-cpus": "clients:4", "cpu-message": "20us"},
+	kind: finding.CPUSaturated, phrase: "of clients", helped: raisesThroughput, relaxed: map[string]string{"shared-cpus": "clients:4", "cpu-message": "20us"},
 	quick: busyCluster + "shared-cpus=clients:1 cpu-message=100us",
 }, {
-	kind: note.LogCPUBound, helped: raisesThroughput, relaxed: map[string]string{"cpu-log": "10ms"},
+	kind: finding.LogCPUBound, helped: raisesThroughput, relaxed: map[string]string{"cpu-log": "10ms"},
 	quick: busyCluster + "cpu-log=20ms",
 }, {
-	kind: note.LogDiskSaturated, helped: raisesThroughput, relaxed: map[string]string{"disk-bandwidth": "20MB"},
+	kind: finding.LogDiskSaturated, helped: raisesThroughput, relaxed: map[string]string{"disk-bandwidth": "20MB"},
 	quick: busyCluster + "disk-bandwidth=2MB",
 	more:  []string{"replication=quorum protocol=si workload=tpcc disk-bandwidth=1MB requests=600"},
 }, {
-	kind: note.DataDiskSaturated, helped: raisesThroughput, relaxed: map[string]string{"data-disks": "8", "page-io": "1ms"},
+	kind: finding.DataDiskSaturated, helped: raisesThroughput, relaxed: map[string]string{"data-disks": "8", "page-io": "1ms"},
 	quick: busyCluster + "page-io=5ms data-disks=2",
 	more:  []string{busyCluster + "page-io=5ms page-writes=commit update=1 buffer-hits=0.9"},
 }, {
-	kind: note.LinkSaturated, helped: raisesThroughput, relaxed: map[string]string{"bandwidth": "4MB"},
+	kind: finding.LinkSaturated, helped: raisesThroughput, relaxed: map[string]string{"bandwidth": "4MB"},
 	quick: busyCluster + "bandwidth=1MB",
 	more:  []string{skewedKeys + "protocol=occ bandwidth=1MB requests=600"},
 }, {
-	kind: note.OracleSaturated, helped: raisesThroughput, relaxed: map[string]string{"oracle-service": "250us"},
+	kind: finding.OracleSaturated, helped: raisesThroughput, relaxed: map[string]string{"oracle-service": "250us"},
 	quick: busyCluster + "protocol=to timestamps=oracle oracle-service=1ms",
 	more:  []string{skewedKeys + "protocol=tidb theta=0.5 oracle-service=1ms requests=600"},
 }, {
-	kind: note.StageSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpu-schedule": "500us"},
+	kind: finding.StageSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpu-schedule": "500us"},
 	quick: busyCluster + "protocol=calvin cpu-schedule=2ms",
 }, {
-	kind: note.ServiceSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpu-message": "100us"},
+	kind: finding.ServiceSaturated, helped: raisesThroughput, relaxed: map[string]string{"cpu-message": "100us"},
 	quick: busyCluster + "protocol=foundationdb replication=quorum ops=2 cpus=0 cpu-message=500us",
 }, {
-	kind: note.LatchSaturated, helped: raisesThroughput, relaxed: map[string]string{"latch": "250us"},
+	kind: finding.LatchSaturated, helped: raisesThroughput, relaxed: map[string]string{"latch": "250us"},
 	quick: busyCluster + "keys=1 ops=1 read=1 latch=1ms",
 }, {
-	kind: note.FsyncBound, helped: raisesThroughput, relaxed: map[string]string{"fsync": "10ms"},
+	kind: finding.FsyncBound, helped: raisesThroughput, relaxed: map[string]string{"fsync": "10ms"},
 	quick: busyCluster + "fsync=20ms",
 	more:  []string{busyCluster + "protocol=occ fsync=50ms"},
 }, {
-	kind: note.LogBatchesFull, helped: raisesThroughput, relaxed: map[string]string{"log-batch": "64"},
+	kind: finding.LogBatchesFull, helped: raisesThroughput, relaxed: map[string]string{"log-batch": "64"},
 	quick: busyCluster + "ops=1 update=1 clients=100 log-batch=4 fsync=5ms log-writes=async",
 	more:  []string{busyCluster + "shards=1 ops=1 update=1 clients=200 log-batch=8 requests=10000"},
 }, {
-	kind: note.LogPipelineFull, helped: raisesThroughput, relaxed: map[string]string{"rpcs-in-flight": "0"},
+	kind: finding.LogPipelineFull, helped: raisesThroughput, relaxed: map[string]string{"rpcs-in-flight": "0"},
 	quick: busyCluster + "shards=1 ops=1 update=1 clients=100 log-batch=8 network=30ms",
 	more:  []string{"protocol=2pl distribution=uniform replication=quorum network=five-regions machines=5 ops=1 update=1 clients=2000 requests=10000"},
 }, {
-	kind: note.LogWritesBlock, helped: raisesThroughput, relaxed: map[string]string{"log-writes": "async"},
+	kind: finding.LogWritesBlock, helped: raisesThroughput, relaxed: map[string]string{"log-writes": "async"},
 	quick: busyCluster + "clients=200 requests=3000 rpcs-in-flight=128",
 }, {
-	kind: note.AdmissionSaturated, helped: raisesThroughput, relaxed: map[string]string{"mpl": "4"},
+	kind: finding.AdmissionSaturated, helped: raisesThroughput, relaxed: map[string]string{"mpl": "4"},
 	quick: busyCluster + "mpl=2",
 	more:  []string{skewedKeys + "mpl=2 requests=3000", skewedKeys + "protocol=occ mpl=2 requests=3000", worldwide + "protocol=to mpl=2 requests=1000"},
 }, {
-	kind: note.ClientsSaturated, helped: raisesThroughput, relaxed: map[string]string{"clients": "40"},
+	kind: finding.ClientLimit, helped: raisesThroughput, relaxed: map[string]string{"clients": "40"},
 	quick: busyCluster + "rate=3000 clients=4",
 	more:  []string{worldwide + "theta=0.1 ops=2 rate=40 clients=10 requests=2000"},
 }, {
-	kind: note.ClientsSaturated, phrase: "in zone far",
+	kind: finding.ClientLimit, phrase: "in zone far",
 	helped: func(before, after *reports.Result) bool {
-		return !after.Unstable() && !hasNote(after, note.ClientsSaturated) && after.Latency.P99NS < before.Latency.P99NS/2
+		return !after.Unstable() && !hasNote(after, finding.ClientLimit) && after.Latency.P99NS < before.Latency.P99NS/2
 	},
 	quick: twoSites + "rate=40 clients=10",
 	more:  []string{twoSites + "rate=100 clients=3", twoSites + "rate=100 clients=12 client-zones=near:3+far:1"},
 }, {
-	kind: note.EpochBound, helped: raisesThroughput, relaxed: map[string]string{"param": "calvin.epoch=2ms"},
+	kind: finding.EpochBound, helped: raisesThroughput, relaxed: map[string]string{"param": "calvin.epoch=2ms"},
 	quick: busyCluster + "protocol=calvin",
 	more:  []string{skewedKeys + "protocol=calvin theta=0.6 clients=8 requests=600"},
 }, {
-	kind: note.DesignDeparture, phrase: "backs off", helped: departureGone("backs off"),
+	kind: finding.DesignDeparture, phrase: "backs off", helped: departureGone("backs off"),
 	quick: oneShard + "protocol=aria keys=10 requests=20",
 }, {
-	kind: note.DesignDeparture, phrase: "client round trips", helped: departureGone("client round trips"),
+	kind: finding.DesignDeparture, phrase: "client round trips", helped: departureGone("client round trips"),
 	quick: oneShard + "protocol=calvin logic=client requests=20",
 	more:  []string{oneShard + "protocol=aria logic=client requests=20"},
 }, {
-	kind: note.DesignDeparture, phrase: "only on leaders", helped: departureGone("only on leaders"), relaxed: map[string]string{"full-replication": "sync"},
+	kind: finding.DesignDeparture, phrase: "only on leaders", helped: departureGone("only on leaders"), relaxed: map[string]string{"full-replication": "sync"},
 	quick: skewedKeys + "protocol=calvin network=three-zones requests=20",
 }, {
 	phrase: "attempts were aborted", helped: progresses,
@@ -298,15 +299,15 @@ var allAdvice = []advice{{
 
 // statements lists the kinds of note that mention a flag but do not advise changing it.
 var statements = []note.Kind{
-	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
-	note.PlacedByOrder, note.ParallelApply,
-	note.MachineBusy, note.TimersLate, note.DiskSlowed, // no simulation has these kinds
-	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only results of earlier releases have these kinds
+	finding.ArrivalsRejected, finding.BackoffCapped, finding.FixedSetting, finding.SettingIgnored, finding.LeaseUnsafe, finding.Undercharged,
+	finding.PlacedByOrder, finding.ParallelApply, finding.AllowedAnomaly,
+	finding.MachineBusy, finding.TimersLate, finding.DiskSlowed, // no simulation has these kinds
 }
 
 func TestAllAdviceHasACase(t *testing.T) {
-	for _, kind := range note.Kinds() {
-		advises := strings.Contains(kind.With(note.Args{Changes: note.Changes{}.Set("setting", "value")}).Text, "--")
+	for _, kind := range slices.DeleteFunc(finding.Kinds(), func(k note.Kind) bool { return !finding.HasNotes(k) }) {
+		n := finding.Note(kind, note.Args{Changes: note.Changes{}.Set("setting", "value")})
+		advises := n.Category != "" && strings.Contains(n.Text, "--") // A note without a category is about a comparison.
 		tested := slices.ContainsFunc(allAdvice, func(a advice) bool { return a.kind == kind })
 		if advises && !tested && !slices.Contains(statements, kind) {
 			t.Errorf("note %s names a flag: add a case to allAdvice, or add the kind to statements", kind)

@@ -5,9 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // farAndNear has the settings of a run with three zones. A request takes 2 ms from zone a, 100 ms from zone b, and
@@ -54,7 +55,7 @@ func TestSharesOfArrivals(t *testing.T) {
 	} {
 		r := runFaulty(t, farAndNear+"requests=1000 "+c.settings)
 		wantShares(t, r, r.Zones.Clients, c.shares...)
-		if n, _ := note.Find(r.NoteDetails, note.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
+		if n, _ := note.Find(r.NoteDetails, finding.ZonesWithoutClients); n.Args.Detail != c.empty || r.Starvation.Late > 0 {
 			t.Errorf("%s: %d starved and the notes %q, want none starved and no clients in %q", c.settings, r.StarvedCount, r.Notes, c.empty)
 		}
 	}
@@ -68,7 +69,7 @@ func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	if math.Abs(float64(a.Committed)-600) > 4*math.Sqrt(600) || math.Abs(float64(c.Committed)-200) > 10 {
 		t.Errorf("%d commits in a and %d in c, want about 600 and 200", a.Committed, c.Committed)
 	}
-	if n, _ := note.Find(r.NoteDetails, note.ClientsSaturated); !r.Unstable() || n.Args.Subject != "c" {
+	if n, _ := note.Find(r.NoteDetails, finding.ClientLimit); !r.Unstable() || n.Args.Subject != "c" {
 		t.Errorf("notes %q, want an unstable run with too few clients in c", r.Notes)
 	}
 }

@@ -7,12 +7,13 @@ import (
 	"slices"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/reports/analysis/checklist"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/audit"
@@ -48,11 +49,11 @@ func (c *finalChecks) checkState() error {
 		c.stateChecked = true
 		c.failFindings(c.ledger.Close(nodes.WrittenRows(c.cluster)))
 		if n := c.ledger.Unverified(); n > 0 {
-			c.report.note(note.UnverifiedReads, note.Args{Count: uint64(n)})
+			c.report.note(finding.UnverifiedReads, note.Args{Count: uint64(n)})
 		}
 	}
 	if leak := nodes.LeakedRecord(c.cluster); leak != "" {
-		c.report.note(note.LeakedRecord, note.Args{Detail: leak})
+		c.report.note(finding.LeakedRecord, note.Args{Detail: leak})
 	}
 	if err := c.cluster.CompareReplicas(); err != nil {
 		c.report.fail(reports.VerdictReplicasDiffer, "%v", err)

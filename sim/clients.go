@@ -167,5 +167,5 @@ func (s *requestStats) needsMoreClients() bool {
 	}
 	service := s.Response - s.admission
 	return s.admission > float64(longWait*s.Response) && service < float64(slightSlowdown*s.alone) &&
-		s.Blocking+s.Restarts < float64(runset.Contended*service)
+		s.Blocking+s.Restarts < float64(result.Contended*service)
 }

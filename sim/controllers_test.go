@@ -7,9 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/userbug"
 	"interleave/internal/testutil/suite"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 	"interleave/txnproto/conformance"
 	"interleave/txnproto/controltest"
@@ -106,7 +107,7 @@ func TestUnneededLostMethodIsAWarning(t *testing.T) {
 	wrapControllers(t, "mvto", hide)
 	r := runFaulty(t, briefly+"protocol=mvto")
 	mustBeOK(t, r)
-	if n, _ := note.Find(r.NoteDetails, note.LostMethods); n.Args.Detail != "Recover, RollbackTo" {
+	if n, _ := note.Find(r.NoteDetails, finding.LostMethods); n.Args.Detail != "Recover, RollbackTo" {
 		t.Errorf("the notes do not name Recover: %q", r.Notes)
 	}
 }
@@ -199,7 +200,7 @@ func TestLatchesFollowTheDeclaration(t *testing.T) {
 		p.Family, p.Latches = c.family, c.latches
 		r := runInMemory(t, oneRow+"read=1")
 		wantNear(t, fmt.Sprint(c.family, c.latches), r.Throughput, c.throughput)
-		_, warned := note.Find(r.NoteDetails, note.AssumedLatches)
+		_, warned := note.Find(r.NoteDetails, finding.AssumedLatches)
 		steps, waited := strings.Join(r.Resources.LatchedSteps, " "), r.Resources.LatchWaitNS > 0
 		if steps != c.steps || waited != (steps != "") || warned != (c.latches == nil) {
 			t.Errorf("%s, %v: got steps %q, waits %v and notes %q", c.family, c.latches, steps, waited, r.Notes)

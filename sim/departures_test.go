@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/result/note"
 )
 
 func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {

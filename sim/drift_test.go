@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 func TestOnlyDriftingWorkloadsSaySo(t *testing.T) {
@@ -32,7 +33,7 @@ func TestOnlyDriftingWorkloadsSaySo(t *testing.T) {
 		{"workload=bank rate=1000", true},
 	} {
 		r := runFlags(t, strings.Fields("protocol=2pl replication=quorum clients=3 warmup=1ms requests=10 "+c.flags))
-		n, found := note.Find(r.NoteDetails, note.WorkloadDrifts)
+		n, found := note.Find(r.NoteDetails, finding.WorkloadDrifts)
 		if found != c.drifts || found && n.Category != note.Bias {
 			t.Errorf("%s: got the note %+v; want a bias: %t", c.flags, n, c.drifts)
 		}

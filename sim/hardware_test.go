@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -99,7 +99,7 @@ func TestHardwareWithoutEffectIsReported(t *testing.T) {
 func TestApplyingBeyondOneThreadIsNoted(t *testing.T) {
 	for settings, want := range map[string]bool{"shards=1 rate=800": false, "shards=1 rate=1200": true, "shards=3 rate=2000": false} {
 		r := runFlags(t, strings.Fields(freeUpdate+"replication=quorum cpus=16 cpu-apply=1ms warmup=10ms requests=600 "+settings))
-		if hasNote(r, note.ParallelApply) != want {
+		if hasNote(r, finding.ParallelApply) != want {
 			t.Errorf("%s: notes %q", settings, r.Notes)
 		}
 	}

@@ -5,9 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 )
@@ -53,10 +54,11 @@ var ignorable = []struct {
 // claimOfNoEffect returns the note of r which says, without a reservation, that a setting has no effect. A note with a
 // reservation continues with words such as "beyond the order of transfers", instead of only a reason in parentheses.
 func claimOfNoEffect(r *reports.Result, setting string) (note.Note, bool) {
-	settingOf := map[note.Kind]string{note.WaitClauseIgnored: "workload-param", note.ThinkTimeIgnored: "workload-param", note.PrioritiesIgnored: "priority"}
+	settingOf := map[note.Kind]string{finding.WaitClauseIgnored: "workload-param", finding.PrioritiesIgnored: "priority"}
 	for _, n := range r.NoteDetails {
-		unreserved := n.Kind == note.SettingIgnored && n.Args.Setting == setting && strings.HasPrefix(n.Args.Detail, "(")
-		if unreserved || settingOf[n.Kind] == setting {
+		unreserved := n.Kind == finding.SettingIgnored && n.Args.Setting == setting && strings.HasPrefix(n.Args.Detail, "(")
+		ofThinkTime := n.Kind == finding.SettingIgnored && n.Args.Subject != "" && setting == "workload-param"
+		if unreserved || ofThinkTime || settingOf[n.Kind] == setting {
 			return n, true
 		}
 	}
@@ -149,7 +151,7 @@ func TestWaitClausesOfSQLAreNotIgnoredSilently(t *testing.T) {
 	})
 	for _, script := range []string{"plain.sql", "nowait.sql", "skip.sql", "timeout.sql"} {
 		for _, run := range specOf(t, "protocol=2pl,to", "sql="+script, "schema=schema.sql", "clients=1", "warmup=0s", "requests=5") {
-			if want := run.Protocol == "to" && script != "plain.sql"; hasNote(runOne(t, run), note.WaitClauseIgnored) != want {
+			if want := run.Protocol == "to" && script != "plain.sql"; hasNote(runOne(t, run), finding.WaitClauseIgnored) != want {
 				t.Errorf("%s under %s: want a note: %t", script, run.Protocol, want)
 			}
 		}

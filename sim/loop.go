@@ -6,9 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/internal/base/message"
 	"interleave/internal/kernel/netsim"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -236,15 +238,27 @@ func (r *run) reportFinalState() {
 	r.result.Digest = r.collector.Digest()
 }
 
-// noteWorkload adds the workload's notes on the final state. A workload provides typed notes through its method
-// Notes, or only their text through the older method Left. The text from Left takes precedence, because a workload
-// in another module may embed a built-in workload and override only Left.
+// noteWorkload adds the workload's notes on the final state. A built-in workload reports facts, and one of another module
+// may report text through the method Left. That text takes precedence, because such a workload may embed a built-in one.
 func (r *run) noteWorkload() {
 	var notes []note.Note
 	if w, ok := r.workload.(interface {
-		Notes(final txnproto.View) []note.Note
+		Failures() (count uint64, first string)
+		Unmodelled() []message.Message
 	}); ok {
-		notes = w.Notes(r.cluster.View())
+		if count, first := w.Failures(); count > 0 {
+			notes = append(notes, finding.Note(finding.Errors, note.Args{Count: count, Detail: first}))
+		}
+		for _, m := range w.Unmodelled() {
+			notes = append(notes, finding.Note(finding.Unmodelled, note.Args{DetailMessage: m}))
+		}
+	}
+	if w, ok := r.workload.(interface {
+		PendingJobs(final txnproto.View) (open, total uint64)
+	}); ok {
+		if open, total := w.PendingJobs(r.cluster.View()); open > 0 {
+			notes = append(notes, finding.Note(finding.JobsPending, note.Args{Count: open, Total: total}))
+		}
 	}
 	if w, ok := r.workload.(interface {
 		Left(final txnproto.View) string
@@ -256,6 +270,6 @@ func (r *run) noteWorkload() {
 		notes = note.Match(texts, notes, r.spec.Protocol)
 	}
 	if r.result.AddNotes(notes...); drifts(r.workload, r.spec.Rate > 0) {
-		r.result.AddNotes(note.WorkloadDrifts.Note())
+		r.result.AddNotes(finding.Note(finding.WorkloadDrifts, note.Args{}))
 	}
 }

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 func TestRaftAndItsModelRecoverAlike(t *testing.T) {
@@ -36,7 +37,7 @@ func TestLossNotesCongestionControl(t *testing.T) {
 		"fault=loss=0.01:all@10ms+10ms": true,
 		"fault=delay=1ms:all@10ms+10ms": false,
 	} {
-		if _, got := note.Find(runSettings(t, "duration=50ms "+settings).NoteDetails, note.NoCongestionControl); got != want {
+		if _, got := note.Find(runSettings(t, "duration=50ms "+settings).NoteDetails, finding.NoCongestionControl); got != want {
 			t.Errorf("%s: noted %v, want %v", settings, got, want)
 		}
 	}

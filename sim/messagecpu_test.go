@@ -6,10 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -29,7 +30,7 @@ func TestMessagesLimitThroughput(t *testing.T) {
 		if messages*8 > 4*10 {
 			want = "cpu-message"
 		}
-		if n, _ := note.Find(r.NoteDetails, note.CPUSaturated); n.Args.Setting != want {
+		if n, _ := note.Find(r.NoteDetails, finding.CPUSaturated); n.Args.Setting != want {
 			t.Errorf("%s: the notes do not name %s: %q", settings, want, r.Notes)
 		}
 	}
@@ -102,11 +103,11 @@ func TestBottleneckNamesTheMainCost(t *testing.T) {
 		kind     note.Kind
 		want     string
 	}{
-		{"protocol=2pl cpus=1 cpu-apply=1ms", note.CPUSaturated, "cpu-apply"},
-		{"protocol=calvin cpus=1 cpu-sequence=500us cpu-schedule=1ms", note.CPUSaturated, "cpu-schedule"},
-		{"protocol=si cpus=0 timestamps=oracle cpu-message=200us", note.OracleSaturated, "cpu-message"},
-		{"protocol=foundationdb cpus=0 cpu-message=200us", note.ServiceSaturated, "cpu-message"},
-		{"protocol=2pl cpus=1 cpu-wakeup=200us", note.CPUSaturated, "cpu-wakeup"},
+		{"protocol=2pl cpus=1 cpu-apply=1ms", finding.CPUSaturated, "cpu-apply"},
+		{"protocol=calvin cpus=1 cpu-sequence=500us cpu-schedule=1ms", finding.CPUSaturated, "cpu-schedule"},
+		{"protocol=si cpus=0 timestamps=oracle cpu-message=200us", finding.OracleSaturated, "cpu-message"},
+		{"protocol=foundationdb cpus=0 cpu-message=200us", finding.ServiceSaturated, "cpu-message"},
+		{"protocol=2pl cpus=1 cpu-wakeup=200us", finding.CPUSaturated, "cpu-wakeup"},
 	} {
 		r := runOne(t, specOf(t, strings.Fields(busy+c.settings)...)[0])
 		if n, _ := note.Find(r.NoteDetails, c.kind); n.Args.Setting != c.want {

@@ -8,8 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 	"interleave/txnproto/engine/wire"
 )
@@ -46,7 +47,7 @@ func TestLatchLimitsThroughput(t *testing.T) {
 	} {
 		r := runInMemory(t, oneRow+settings)
 		wantNear(t, settings, r.Throughput, 1/(holds*20e-6))
-		if _, named := note.Find(r.NoteDetails, note.LatchSaturated); !named {
+		if _, named := note.Find(r.NoteDetails, finding.LatchSaturated); !named {
 			t.Errorf("%s: the notes do not name the latch: %q", settings, r.Notes)
 		}
 	}

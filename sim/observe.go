@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/kernel/clock"
@@ -13,6 +12,7 @@ import (
 	"interleave/internal/kernel/fault"
 	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
+	"interleave/reports/result/note"
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/spec"
 	"interleave/txnproto"

@@ -5,8 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // shortUncontendedRun runs 2pl briefly and without contention. The given settings override these defaults.
@@ -53,15 +54,15 @@ func TestObservationsReachTheRules(t *testing.T) {
 		settings string
 		kind     note.Kind
 	}{
-		{"protocol=occ keys=60 clients=8 retry=adaptive backoff-max=2ms", note.BackoffCapped},
-		{"replication=none shards=1 ops=2 clients=4 page-io=5ms buffer-hits=1", note.Unsteady},
+		{"protocol=occ keys=60 clients=8 retry=adaptive backoff-max=2ms", finding.BackoffCapped},
+		{"replication=none shards=1 ops=2 clients=4 page-io=5ms buffer-hits=1", finding.Unsteady},
 	} {
 		if res := shortUncontendedRun(t, c.settings); !hasNote(res, c.kind) {
 			t.Errorf("%s: notes %q, want %s", c.settings, res.Notes, c.kind)
 		}
 	}
 	finite := strings.Fields("workload=queue workload-param=op-think=50ms replication=none clients=2 warmup=1ms requests=60")
-	if res := runFlags(t, append(finite, "protocol=2pl")); hasNote(res, note.WarmupTooShort) {
+	if res := runFlags(t, append(finite, "protocol=2pl")); hasNote(res, finding.ShortWindow) {
 		t.Errorf("notes %q, but a finite workload has no steady state", res.Notes)
 	}
 }

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
 	"interleave/internal/testutil/suite"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/policy"
@@ -240,7 +241,7 @@ func (p paramProbe) try(t *testing.T, settings string, cache resultCache) string
 	same := before.Digest == after.Digest && before.ValueDigest == after.ValueDigest && before.Verdict == after.Verdict
 	inSpec := p.isNamedIn(notes)
 	inRun := slices.ContainsFunc(after.NoteDetails, func(n note.Note) bool {
-		return n.Kind == note.ThinkTimeIgnored && n.Args.Subject == p.Name || n.Kind == note.WaitClauseIgnored && p.Name == workloads.WaitParam
+		return n.Kind == finding.SettingIgnored && n.Args.Subject == p.Name || n.Kind == finding.WaitClauseIgnored && p.Name == workloads.WaitParam
 	})
 	switch {
 	case inSpec && !same:

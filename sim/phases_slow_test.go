@@ -22,8 +22,8 @@ func TestLatencyOfTheLastPhaseIsCutOff(t *testing.T) {
 			m.Class = metric.PhasePrefix + phase
 			return m
 		}
-		if cut.Hides(of("c")) != outcome.TooShort || cut.Hides(of("a")) != 0 || whole.Hides(of("c")) != 0 {
-			t.Errorf("%s: hidden by %v when it is cut off, by %v in the calm phase, and by %v otherwise", name, cut.Hides(of("c")), cut.Hides(of("a")), whole.Hides(of("c")))
+		if cut.CensoredBy(of("c")) != outcome.TooShort || cut.CensoredBy(of("a")) != 0 || whole.CensoredBy(of("c")) != 0 {
+			t.Errorf("%s: hidden by %v when it is cut off, by %v in the calm phase, and by %v otherwise", name, cut.CensoredBy(of("c")), cut.CensoredBy(of("a")), whole.CensoredBy(of("c")))
 		}
 	}
 	if o := cut.Outcome(); o.Has(outcome.NotSteady) {

@@ -10,10 +10,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 func runFields(t *testing.T, settings string) *reports.Result {
@@ -96,7 +97,7 @@ func TestUndrainedBacklogHidesLatency(t *testing.T) {
 		t.Errorf("the outcome is %v, want over capacity", r.Outcome().Symptoms())
 	}
 	for name, hidden := range map[string]bool{"p99": true, "phase:rush.p99": true, "phase:calm.p99": false} {
-		if by := r.Hides(result.KnownMetrics().MustParse(name)); (by != 0) != hidden {
+		if by := r.CensoredBy(result.KnownMetrics().MustParse(name)); (by != 0) != hidden {
 			t.Errorf("%s is hidden by %v", name, by.Symptoms())
 		}
 	}
@@ -165,7 +166,7 @@ func TestEachPhaseHasItsOwnStarvationThreshold(t *testing.T) {
 func TestHotSetThatNeverMovesIsNoted(t *testing.T) {
 	for every, want := range map[string]bool{"1000": true, "1s": true, "5": false, "100ms": false} {
 		r := runFields(t, "protocol=2pl replication=quorum distribution=moving-hotspot clients=4 duration=300ms workload-param=every="+every)
-		if _, got := note.Find(r.NoteDetails, note.HotSetStatic); got != want {
+		if _, got := note.Find(r.NoteDetails, finding.HotSetStatic); got != want {
 			t.Errorf("every=%s: noted %t", every, got)
 		}
 	}

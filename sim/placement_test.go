@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -84,7 +84,7 @@ func TestNotesShowWhereTheOrderOfZonesMatters(t *testing.T) {
 		s := specOf(t, strings.Fields("protocol=2pl distribution=uniform replication=quorum network=five-regions clients=5 ops=1 warmup=0s requests=5 "+settings)...)[0]
 		var got []string
 		for _, n := range runOne(t, s).NoteDetails {
-			if n.Kind == note.PlacedByOrder {
+			if n.Kind == finding.PlacedByOrder {
 				got = append(got, n.Args.Subject+": "+n.Args.Detail+" ("+n.Args.Setting+")")
 			}
 		}

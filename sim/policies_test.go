@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/event"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/txnproto"
 	"interleave/txnproto/policy"
 )
@@ -95,7 +95,7 @@ func TestQueueThatIgnoresPrioritiesIsNoted(t *testing.T) {
 		"mpl=2 priority=fg=1 admission-order=fifo": true, "mpl=2 priority=fg=1": false, "clients=2 rate=400 priority=fg=1 admission-order=lifo": true,
 		"mpl=2": false, "priority=fg=1": false, "mpl=2 priority=fg=1 admission-order=priority protocol=occ": false,
 	} {
-		if r := runAbandoning(t, classes+settings); hasNote(r, note.QueueIgnoresPriorities) != want || hasNote(r, note.PrioritiesIgnored) {
+		if r := runAbandoning(t, classes+settings); hasNote(r, finding.QueueIgnoresPriorities) != want || hasNote(r, finding.PrioritiesIgnored) {
 			t.Errorf("%s: %q", settings, r.Notes)
 		}
 	}
@@ -117,8 +117,8 @@ func TestHintsChangeNothing(t *testing.T) {
 		if with.Digest != without.Digest || with.ValueDigest != without.ValueDigest {
 			t.Errorf("%s: the hints have changed the run", settings)
 		}
-		if hasNote(with, note.KeyHints) != hinted || hasNote(with, note.NoKeyHints) == hinted ||
-			hasNote(with, note.RetriesWithoutHints) != strings.Contains(settings, "fresh-keys") {
+		if hasNote(with, finding.KeyHints) != hinted || hasNote(with, finding.NoKeyHints) == hinted ||
+			hasNote(with, finding.RetriesWithoutHints) != strings.Contains(settings, "fresh-keys") {
 			t.Errorf("%s: %q", settings, with.Notes)
 		}
 	}
@@ -192,7 +192,7 @@ func TestDeferralsAreNotBlamedOnTheClients(t *testing.T) {
 	for clients, byPolicy := range map[int]bool{2: false, 200: true} {
 		r := runAbandoning(t, fmt.Sprint("admission-order=scripted rate=400 requests=300 clients=", clients))
 		overhead := rank.NewVariant("2pl", rank.By{}, []*reports.Result{r}).MainOverhead()
-		if hasNote(r, note.AdmissionDeferred) != byPolicy || hasNote(r, note.ClientsSaturated) == byPolicy || (overhead.Share > 0.5) != byPolicy {
+		if hasNote(r, finding.AdmissionDeferred) != byPolicy || hasNote(r, finding.ClientLimit) == byPolicy || (overhead.Share > 0.5) != byPolicy {
 			t.Errorf("%d clients: %+v, %q", clients, overhead, r.Notes)
 		}
 	}
@@ -225,7 +225,7 @@ func TestPolicyThatNeverAdmitsIsReported(t *testing.T) {
 func TestOnlyAChosenQueueUsesPriorities(t *testing.T) {
 	const settings = "protocol=occ network=three-zones fsync=0s keys=2000 classes=urgent:1:ops=4,rmw=1;bulk:9:ops=4,rmw=1 priority=urgent=1 rate=1500 requests=800 "
 	for clients, ignored := range map[string]bool{"": true, "clients=1000": true, "clients=12": false, "mpl=12": false} {
-		if r := runAbandoning(t, settings+clients); hasNote(r, note.PrioritiesIgnored) != ignored {
+		if r := runAbandoning(t, settings+clients); hasNote(r, finding.PrioritiesIgnored) != ignored {
 			t.Errorf("%q: %q", clients, r.Notes)
 		}
 	}

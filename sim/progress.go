@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/fault"
@@ -332,7 +331,7 @@ func (p *progressMonitor) adviseLongerDuration() message.Message {
 		return nil
 	}
 	question := "a timeout or a restart ends the stall"
-	if runset.HighestUtilization(p.report.result) >= note.Saturated {
+	if runset.HighestUtilization(p.report.result) >= runset.SaturatedUtilization {
 		question = "the requests are only queued at saturated hardware"
 	}
 	return message.Sprintf(" (%v shows whether %s)", message.SettingValue("duration", units.Duration(longer)), question)

@@ -4,8 +4,9 @@ import (
 	"cmp"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // reporter records a run's verdict and notes in the run's result.
@@ -16,7 +17,7 @@ type reporter struct {
 }
 
 // note adds a note to the result. A note does not fail the run.
-func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
+func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(finding.Note(kind, args)) }
 
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
 

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/process"
 	"interleave/internal/base/protofile"
 	"interleave/internal/kernel/vtime"
@@ -17,7 +16,9 @@ import (
 	"interleave/nodes/runevent"
 	"interleave/reports"
 	"interleave/reports/analysis/gate"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/internal/diagnosis"
 	"interleave/sim/internal/footprint"
 	"interleave/sim/spec"
@@ -70,7 +71,7 @@ func runUnder(ctx context.Context, s spec.Run, opt Options, l load) (*reports.Re
 	result, err := runOn(ctx, s, opt, l, needsLibrary(&s, &opt))
 	if errors.Is(err, errInexactModel) && opt.canRepeat() {
 		if result, err = runOn(ctx, s, opt, l, true); result != nil && s.Replication != "raft" {
-			result.AddNotes(note.ModelInexact.Note())
+			result.AddNotes(finding.Note(finding.ModelInexact, note.Args{}))
 		}
 	}
 	return result, err

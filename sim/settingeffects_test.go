@@ -9,13 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/fault"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -325,7 +326,7 @@ func (c resultCache) run(t *testing.T, run spec.Run) *reports.Result {
 }
 
 func reportsIgnored(r *reports.Result, setting string) bool {
-	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
+	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == finding.SettingIgnored && n.Args.Setting == setting })
 }
 
 // comparison holds the runs of all protocols with one value of a probe's setting.

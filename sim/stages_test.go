@@ -7,9 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -48,7 +49,7 @@ func TestStageLimitsThroughput(t *testing.T) {
 		if math.Abs(r.Throughput/c.want-1) > 0.03 {
 			t.Errorf("%s: throughput is %.0f/s, want %.0f/s", c.settings, r.Throughput, c.want)
 		}
-		if n, _ := note.Find(r.NoteDetails, note.StageSaturated); n.Args.Subject != c.stage || n.Args.Setting != c.setting {
+		if n, _ := note.Find(r.NoteDetails, finding.StageSaturated); n.Args.Subject != c.stage || n.Args.Setting != c.setting {
 			t.Errorf("%s: the notes do not name the %s and %s: %q", c.settings, c.stage, c.setting, r.Notes)
 		}
 		if share := r.Breakdown.Share(wire.PartCPUQueue); share < 0.85 {

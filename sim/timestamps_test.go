@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"

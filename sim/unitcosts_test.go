@@ -8,9 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // runAtNoCost runs a cluster in which only the given settings cost any time.
@@ -61,7 +62,7 @@ func TestScansPayForTheirRows(t *testing.T) {
 	}
 	for cost, want := range map[string]bool{"0s": false, "1us": true} {
 		r := runAtNoCost(t, scansOf120Rows+"shards=1 machines=1 cpus=1 network=10us warmup=3ms requests=200 clients=4 cpu-row="+cost)
-		i := slices.IndexFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.CPUSaturated })
+		i := slices.IndexFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == finding.CPUSaturated })
 		if saturated := i >= 0; saturated != want || saturated && r.NoteDetails[i].Args.Setting != "cpu-row" {
 			t.Errorf("cpu-row %s: notes %q; want saturation by cpu-row: %t", cost, r.Notes, want)
 		}

@@ -115,7 +115,7 @@ func TestChecksSkipUnchangedRows(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 		if q, ok := w.(*queue); ok {
-			q.Notes(final)
+			q.PendingJobs(final)
 		}
 		if most := 4 * len(d.changed); final.reads > most {
 			t.Errorf("%s %v: the check read %d rows after %d had changed, want at most %d", name, params, final.reads, len(d.changed), most)

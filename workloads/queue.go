@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 )
@@ -112,19 +111,16 @@ func (w *queue) Check(final txnproto.View) error {
 	return extra
 }
 
-// Notes counts the jobs that are still pending. A run of fewer requests than there are jobs
+// PendingJobs counts the jobs that are still pending, and all jobs. A run of fewer requests than there are jobs
 // breaks no invariant.
-func (w *queue) Notes(final txnproto.View) []note.Note {
-	open := w.jobs
+func (w *queue) PendingJobs(final txnproto.View) (open, total uint64) {
+	open = w.jobs
 	for k := range changesIn(final).within(0, txnproto.Key(w.jobs)) {
 		if final.Get(k).Value != 0 {
 			open--
 		}
 	}
-	if open == 0 {
-		return nil
-	}
-	return []note.Note{note.JobsPending.With(note.Args{Count: open, Total: w.jobs})}
+	return open, w.jobs
 }
 
 // Generator implements txnproto.Workload.

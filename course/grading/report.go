@@ -13,8 +13,8 @@ import (
 	"interleave/experiments/prototest"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/frame"
@@ -69,7 +69,7 @@ func (s *Sheet) answer() answer.Answer {
 	}
 	if s.comparison != nil {
 		a.Tables = append(a.Tables, s.leaderboard())
-		a.Caveats = slices.Concat(findings.Writer{}.Of(s.comparison).Lines(note.SeverityWarning))
+		a.Caveats = slices.Concat(findings.Writer{}.Of(s.comparison).Lines(finding.Warning))
 		if len(a.Caveats) > 0 {
 			a.Caveats = append(a.Caveats, "In an assignment, a flag of the simulations is a key of run.")
 		}

@@ -102,7 +102,7 @@ func newSheet(a *assignment.Assignment, grades []*Grade) *Sheet {
 	return s
 }
 
-func hasPlace(v *rank.Variant) bool { return v.Valid() && v.Stands() }
+func hasPlace(v *rank.Variant) bool { return v.Valid() && v.Supported() }
 
 // assignPlaces sorts the grades from the best. Each shares the place of the one before, unless it is beaten by one with that place.
 func assignPlaces(leaders []*Grade) {

@@ -6,8 +6,9 @@ import (
 	"strings"
 
 	"interleave/course/labs/labreport"
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // Report returns the verdict, the tables and the explanation for the outcomes of Play.
@@ -61,7 +62,7 @@ func notes(all []Outcome) []string {
 	}
 	for i := range all {
 		if all[i].Server != "" {
-			add(note.ModelledServer.With(note.Args{Detail: all[i].Server}).Text)
+			add(finding.Note(finding.ModelledServer, note.Args{Detail: all[i].Server}).Text)
 		}
 		if r := all[i].result; r != nil {
 			for _, c := range r.caveats {

@@ -12,9 +12,10 @@ import (
 
 	"interleave/course/sessions"
 	"interleave/internal/base/input"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
@@ -126,7 +127,7 @@ func (l *Lab) run(ctx context.Context, o *Outcome, c *Case, given map[string]str
 	if err = cmp.Or(err, failed); err != nil {
 		return err
 	}
-	if server, found := note.Find(res.NoteDetails, note.ModelledServer); found {
+	if server, found := note.Find(res.NoteDetails, finding.ModelledServer); found {
 		o.Server = server.Args.Detail
 	}
 	o.result.run, o.result.inputs, o.Text = res, l.inputs(c), ofRun(res)

@@ -9,9 +9,10 @@ import (
 
 	"interleave/experiments/search"
 	"interleave/internal/base/names"
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 )
 
@@ -171,7 +172,7 @@ func testbedCosts(costs Settings) Settings {
 
 // ignores reports whether a run notes that a setting made no difference to it.
 func ignores(r *reports.Result, setting string) bool {
-	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
+	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == finding.SettingIgnored && n.Args.Setting == setting })
 }
 
 // commonValues returns the settings of an unknown that have one value in all samples, and an effect on some result.

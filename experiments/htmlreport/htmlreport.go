@@ -11,12 +11,13 @@ import (
 	"strings"
 
 	"interleave/experiments/search"
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
+	"interleave/reports/finding"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/page"
 	"interleave/reports/render/sequence"
+	"interleave/reports/result/note"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -66,7 +67,7 @@ func DrawClients(ctx context.Context, replay Replay, results []*reports.Result) 
 	}
 	stretches := make([]*timeline.Stretch, len(runs))
 	for i, run := range runs {
-		if _, inexact := note.Find(plan.Runs[i].NoteDetails, note.ModelInexact); inexact {
+		if _, inexact := note.Find(plan.Runs[i].NoteDetails, finding.ModelInexact); inexact {
 			run.Replication = "raft" // value: a replay cannot start again on the library, as the run did
 		}
 		stretches[i] = plan.Stretch()

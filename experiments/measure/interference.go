@@ -5,9 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 const (
@@ -31,7 +32,7 @@ type conditions struct {
 func interference(measured *result.Result, predicted float64, probed conditions) (notes []note.Note) {
 	add := func(kind note.Kind, applies bool) {
 		if applies {
-			notes = append(notes, kind.Note())
+			notes = append(notes, finding.Note(kind, note.Args{}))
 		}
 	}
 	exceeds := func(excessNS int64, of time.Duration) bool { return float64(excessNS) > toleratedExcess*float64(of) }
@@ -42,16 +43,16 @@ func interference(measured *result.Result, predicted float64, probed conditions)
 	lateness := m.TimerLatenessNS - max(probed.network.TimerLatenessNS, probed.fsync.TimerLatenessNS)
 	slowdown := m.LogWriteNS - probed.fsync.LogWriteNS
 
-	add(note.OtherPrograms, max(m.OtherCPU, probed.otherCPU) > toleratedOtherCPU)
-	add(note.ArrivalsLate, measured.Committed > 0 && exceeds(m.ArrivalLatenessNS, time.Duration(measured.Latency.MeanNS)))
+	add(finding.OtherPrograms, max(m.OtherCPU, probed.otherCPU) > toleratedOtherCPU)
+	add(finding.ArrivalsLate, measured.Committed > 0 && exceeds(m.ArrivalLatenessNS, time.Duration(measured.Latency.MeanNS)))
 	// Without delays, busy CPUs are what the user has asked to measure.
-	add(note.MachineBusy, (delaysMessages || delaysWrites) && m.CPUUtilization >= busyCPUs)
+	add(finding.MachineBusy, (delaysMessages || delaysWrites) && m.CPUUtilization >= busyCPUs)
 	switch {
 	case predicted > (1+toleratedExcess)*measured.Throughput:
-		add(note.TimersLate, delaysMessages && exceeds(lateness, message) || delaysWrites && exceeds(lateness, write))
-		add(note.DiskSlowed, delaysWrites && exceeds(slowdown, write))
+		add(finding.TimersLate, delaysMessages && exceeds(lateness, message) || delaysWrites && exceeds(lateness, write))
+		add(finding.DiskSlowed, delaysWrites && exceeds(slowdown, write))
 	case predicted < (1-toleratedExcess)*measured.Throughput:
-		add(note.ProbeSlowed, delaysMessages && exceeds(-lateness, message) || delaysWrites && exceeds(-slowdown, write))
+		add(finding.ProbeSlowed, delaysMessages && exceeds(-lateness, message) || delaysWrites && exceeds(-slowdown, write))
 	}
 	return notes
 }

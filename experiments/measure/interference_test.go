@@ -4,9 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 )
 
@@ -17,17 +18,17 @@ func TestInterference(t *testing.T) {
 		{DelayNS: 1, FsyncDelayNS: 1, CPUUtilization: 0.69, TimerLatenessNS: 149e3, LogWriteNS: 1.49e6}: {},
 
 		{ArrivalLatenessNS: 49e3}: {},
-		{ArrivalLatenessNS: 51e3}: {note.ArrivalsLate, note.ArrivalsLate, note.ArrivalsLate},
+		{ArrivalLatenessNS: 51e3}: {finding.ArrivalsLate, finding.ArrivalsLate, finding.ArrivalsLate},
 
-		{DelayNS: 1, CPUUtilization: 0.71}:                   {note.MachineBusy, note.MachineBusy, note.MachineBusy},
+		{DelayNS: 1, CPUUtilization: 0.71}:                   {finding.MachineBusy, finding.MachineBusy, finding.MachineBusy},
 		{CPUUtilization: 1, OtherCPU: 0.29, LogWriteNS: 5e6}: {},
-		{OtherCPU: 0.31}:                                           {note.OtherPrograms, note.OtherPrograms, note.OtherPrograms},
-		{DelayNS: 1, TimerLatenessNS: 151e3}:                       {2: note.TimersLate},
+		{OtherCPU: 0.31}:                                           {finding.OtherPrograms, finding.OtherPrograms, finding.OtherPrograms},
+		{DelayNS: 1, TimerLatenessNS: 151e3}:                       {2: finding.TimersLate},
 		{FsyncDelayNS: 1, LogWriteNS: 1e6, TimerLatenessNS: 549e3}: {},
-		{FsyncDelayNS: 1, LogWriteNS: 1e6, TimerLatenessNS: 551e3}: {2: note.TimersLate},
+		{FsyncDelayNS: 1, LogWriteNS: 1e6, TimerLatenessNS: 551e3}: {2: finding.TimersLate},
 		{FsyncDelayNS: 1, LogWriteNS: 0.51e6}:                      {},
-		{FsyncDelayNS: 1, LogWriteNS: 0.49e6}:                      {0: note.ProbeSlowed},
-		{FsyncDelayNS: 1, LogWriteNS: 1.51e6}:                      {2: note.DiskSlowed},
+		{FsyncDelayNS: 1, LogWriteNS: 0.49e6}:                      {0: finding.ProbeSlowed},
+		{FsyncDelayNS: 1, LogWriteNS: 1.51e6}:                      {2: finding.DiskSlowed},
 	} {
 		var got [3]note.Kind
 		r := &result.Result{Throughput: 100, Committed: 1, Measured: &m}
@@ -59,7 +60,7 @@ func TestDisturbedSliceIsNamed(t *testing.T) {
 		}
 		r := &result.Result{Measured: &result.Measurement{Procedure: procedure}}
 		s.describe(r, 1)
-		if n, _ := note.Find(r.NoteDetails, note.SliceDisturbed); n.Text != want {
+		if n, _ := note.Find(r.NoteDetails, finding.SliceDisturbed); n.Text != want {
 			t.Errorf("%v: got %q, want %q", rates, n.Text, want)
 		}
 	}

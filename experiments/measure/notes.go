@@ -3,11 +3,12 @@ package measure
 import (
 	"cmp"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 )
 
@@ -22,25 +23,26 @@ func (s *Study) describe(r *result.Result, i int) {
 	probed := conditions{s.fit.Network[run.Network], s.fit.Fsync[run.Fsync.String()], s.fit.OtherCPU}
 	r.AddNotes(interference(r, predicted.Throughput, probed)...)
 	if s.fit.Provisional {
-		r.AddNotes(note.FitInterrupted.Note())
+		r.AddNotes(finding.Note(finding.FitInterrupted, note.Args{}))
 	}
 	slices := r.Measured.Procedure.Slices
 	if at, share, found := disturbedSlice(slices); found {
-		r.AddNotes(note.SliceDisturbed.With(note.Args{Subject: s.nameOf(i), Count: uint64(at + 1), Total: uint64(len(slices)), Share: share}))
+		r.AddNotes(finding.Note(finding.SliceDisturbed, note.Args{Subject: s.nameOf(i), Count: uint64(at + 1), Total: uint64(len(slices)), Share: share}))
 	}
-	r.AddNotes(note.NotReproducible.With(note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))
+	r.AddNotes(finding.Note(finding.NotReproducible, note.Args{Detail: "A measurement is not reproducible: the next one will give other values."}))
 	if r.Committed == 0 && r.Verdict == result.VerdictOK {
-		r.AddNotes(note.NothingCommitted.With(note.Args{Advice: "a longer --duration"}))
+		r.AddNotes(finding.Note(finding.NothingCommitted, note.Args{Advice: "a longer --duration"}))
 	}
 	if n := r.TurnedAway; n > 0 {
 		share := stats.Ratio(n, n+r.Requests()-r.Unfinished)
-		r.AddNotes(note.ArrivalsRejected.With(note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
+		r.AddNotes(finding.Note(finding.ArrivalsRejected, note.Args{Count: n, Share: share, Setting: "max-open", Value: run.Get("max-open")}))
 	}
 	if o := r.Outcome(); o.Has(outcome.NotSteady) && !r.Faulted() {
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: cmp.Or(r.Evidence().Reason(), o.Kind())}))
+		r.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: cmp.Or(r.Evidence().Reason(), o.Kind())}))
 	}
 	for _, n := range predicted.NoteDetails {
-		ofPlan := n.Kind == note.FaultInWarmup || n.Kind == note.FaultNotStarted && !r.Faulted()
+		notStarted := n.Kind == finding.NoFault && n.Args.Duration > 0
+		ofPlan := n.Kind == finding.FaultInWarmup || notStarted && !r.Faulted()
 		if ofPlan || n.Category == note.Ignored || n.Category == note.Departure || n.Category == note.Caveat {
 			r.AddNotes(n)
 		}

@@ -13,11 +13,12 @@ import (
 	"interleave/experiments/realcluster/transport"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/names"
-	"interleave/internal/base/note"
 	"interleave/internal/base/outdir"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
@@ -184,7 +185,7 @@ func (s *Study) measureGroup(show func(share float64), group []int, done func(in
 		s.describe(r, i)
 		// A run with a surge has no confidence intervals to warn about, so only a choice of slices needs the note.
 		if why := rows[at].whyUnsliced; why != "" && (!r.Faulted() || s.slices() != DefaultSlices) {
-			r.AddNotes(note.Unsliced.With(note.Args{Detail: why}))
+			r.AddNotes(finding.Note(finding.Unsliced, note.Args{Detail: why}))
 		}
 		err = errors.Join(err, done(i, r))
 		if histories[at] != nil {

@@ -6,8 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // slowFit makes a transaction of one operation take some tens of milliseconds.
@@ -47,7 +48,7 @@ func TestNumberOfSlices(t *testing.T) {
 	} {
 		t.Chdir(t.TempDir())
 		s, cluster := studyOf(t, "clients: 1, "+yaml)
-		_, noted := note.Find(measureAll(s, slowFit)[1].NoteDetails, note.Unsliced)
+		_, noted := note.Find(measureAll(s, slowFit)[1].NoteDetails, finding.Unsliced)
 		var requests []int
 		for _, c := range cluster.configs {
 			requests = append(requests, c.Requests)

@@ -10,12 +10,11 @@ import (
 	"interleave/experiments/formerdefaults"
 	"interleave/experiments/search"
 	"interleave/internal/base/input"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/changes"
 	"interleave/reports/render/prose"
 	"interleave/sim"
@@ -49,7 +48,7 @@ func (n *night) compare(ctx context.Context) error {
 	n.reference = n.results
 	r.failures(n.results)
 	r.tonight = r.view(regress.CompareNearest(n.results, n.results, n.job.Tolerance))
-	r.tonightsCaveats = r.tonight.WithUnchanged(nil, nil).Beside(caveat.Failed)
+	r.tonightsCaveats = r.tonight.WithUnchanged(nil, nil).Beside(finding.Failed)
 	n.judgeStability()
 	base, last := d.baseline(), d.latest()
 	switch {
@@ -77,9 +76,9 @@ func (n *night) compare(ctx context.Context) error {
 	}
 	n.entry.Verdict = r.verdict().stored
 	n.entry.Edit = r.edit()
-	n.entry.Caveats = append(r.caveatMarks(), r.caveats().Footnotes(note.SeverityWarning)...)
-	n.entry.Critical, _ = r.tonightsCaveats.Lines(note.SeverityWarning)
-	n.entry.CaveatSentences = append(r.caveatSentences(), slices.Concat(r.caveats().Lines(note.SeverityWarning))...)
+	n.entry.Caveats = append(r.caveatMarks(), r.caveats().Footnotes(finding.Warning)...)
+	n.entry.Critical, _ = r.tonightsCaveats.Lines(finding.Warning)
+	n.entry.CaveatSentences = append(r.caveatSentences(), slices.Concat(r.caveats().Lines(finding.Warning))...)
 	n.entry.Summary = strings.Join(r.briefReasons(1), "; ")
 	if !r.passes() {
 		n.entry.Findings = r.reasons()

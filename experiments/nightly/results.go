@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 )
@@ -16,7 +16,7 @@ const caveatsTitle, resultsTitle = "Caveats", "Results"
 // caveatSentences states the caveats of tonight's runs. They do not depend on a baseline: a run that is unstable on every
 // night never regresses, but neither does it guard anything.
 func (r *report) caveatSentences() []string {
-	return slices.Concat(r.tonightsCaveats.Lines(note.SeverityWarning))
+	return slices.Concat(r.tonightsCaveats.Lines(finding.Warning))
 }
 
 // caveatMarks is a short form of caveatSentences, which counts the configurations if there are several.
@@ -27,7 +27,7 @@ func (r *report) caveatMarks() []string {
 			all[i].Scope = []string{units.Plural(len(f.Scope), "configuration")}
 		}
 	}
-	return all.Footnotes(note.SeverityWarning)
+	return all.Footnotes(finding.Warning)
 }
 
 // throughputs returns a table of the first limit configurations of tonight, and counts the others. With deadlines, it

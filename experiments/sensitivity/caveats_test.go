@@ -6,14 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/sensreport"
+	"interleave/reports/finding"
 	"interleave/reports/render/charts"
 	"interleave/reports/render/page"
 	"interleave/reports/render/senstext"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 )
 
@@ -33,7 +34,7 @@ func pipelined(factor float64, alter model) model {
 func unsteady(_ *spec.Run, out *reports.Result) { out.Evidence().Drifts = true }
 
 func shortWindow(_ *spec.Run, out *reports.Result) {
-	n := result.Note{Kind: note.WindowTooShort, Text: "the window is too short"}
+	n := result.Note{Kind: finding.ShortWindow, Text: "the window is too short"}
 	n.Args.Changes = note.Changes{}.Set("requests", "9000")
 	out.Notes, out.NoteDetails = []string{n.Text}, []result.Note{n}
 }

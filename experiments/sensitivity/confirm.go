@@ -3,8 +3,8 @@ package sensitivity
 import (
 	"math"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 // dropped, which cannot cause a false positive.
 func (q *question) confirm() error {
 	tests := 0
-	q.each(q.trials, candidate, func(*trial, pair, *finding) { tests++ })
+	q.each(q.trials, candidate, func(*trial, pair, *assessment) { tests++ })
 	if err := q.chooseWindows(); err != nil {
 		return err
 	}
@@ -36,17 +36,17 @@ func (q *question) confirm() error {
 func (q *question) addFreshSeeds(hopeless func(*comparison) bool) error {
 	for seeds := 1; seeds <= freshSeeds; seeds *= 2 {
 		var samples []sample
-		q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) { samples = append(samples, t.confirmPair(p, seeds)...) })
+		q.each(q.trials, candidate, func(t *trial, p pair, _ *assessment) { samples = append(samples, t.confirmPair(p, seeds)...) })
 		if err := q.sampler.measure("confirmation", samples); err != nil {
 			return err
 		}
-		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
+		q.each(q.trials, candidate, func(t *trial, p pair, f *assessment) {
 			c := q.confirmation(t, p)
 			futile := c.isFutile()
 			switch alpha, tested := q.look(c); {
 			case seeds == 1 && !futile: // One seed can only show that more are useless.
 			case c.leads(rank.Alpha):
-				*f = finding{state: holds}
+				*f = assessment{state: holds}
 			case seeds == freshSeeds, tested && c.swapped().leads(alpha):
 				verdict := q.verdict(c, p, alpha)
 				verdict.threshold = f.threshold // A retest follows the search for thresholds.
@@ -74,13 +74,13 @@ func (q *question) look(c *comparison) (alpha float64, tested bool) {
 // on one seed at full length. A short window alone can exaggerate a lead, or mistake a slow start for a collapse.
 func (q *question) chooseWindows() error {
 	var samples []sample
-	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
+	q.each(q.trials, candidate, func(t *trial, p pair, _ *assessment) {
 		t.confirmation, samples = freshShort, append(samples, sample{t.runs[p.first], fresh, 1}, sample{t.runs[p.second], fresh, 1})
 	})
 	if err := q.sampler.measure("confirmation", samples); err != nil {
 		return err
 	}
-	q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
+	q.each(q.trials, candidate, func(t *trial, p pair, f *assessment) {
 		short, full := q.screening(t, p), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 		isSmall := max(short.score(), full.score()) > -largeScore
 		dependsOnWindow := short.a.Ranked() != full.a.Ranked() || full.b.Unsteady()
@@ -119,26 +119,26 @@ func (q *question) reopen(t *trial) {
 		switch {
 		case fullLength, !f.untested && f.state != reversed, !needsFullLength(f.caveats):
 		case t.hasPartIn(lead, reversed):
-			*f = finding{state: refused}
+			*f = assessment{state: refused}
 		default:
 			f.state, reopened = candidate, true
 		}
 	}
 	if reopened && t.confirmation != fresh { // All reversals of a trial share its window.
-		q.each([]*trial{t}, reversed, func(_ *trial, _ pair, f *finding) { f.state = candidate })
+		q.each([]*trial{t}, reversed, func(_ *trial, _ pair, f *assessment) { f.state = candidate })
 		t.confirmation = fresh
 		clear(t.confirmed)
 	}
 }
 
 // needsFullLength reports whether the caveats of short runs make their finding unreliable.
-func needsFullLength(caveats caveat.List) bool {
-	return caveats.Has(caveat.TooShort, caveat.Unsteady, caveat.ShortWindow)
+func needsFullLength(caveats finding.Caveats) bool {
+	return caveats.Has(finding.TooShort, finding.Unsteady, finding.ShortWindow)
 }
 
 // verdict interprets the confirmation c of a reversal, at the two-sided error rate alpha.
-func (q *question) verdict(c *comparison, p pair, alpha float64) finding {
-	f, test := finding{state: reversed}, c.a.Versus(c.b, alpha)
+func (q *question) verdict(c *comparison, p pair, alpha float64) assessment {
+	f, test := assessment{state: reversed}, c.a.Versus(c.b, alpha)
 	if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
 		f = undecidedBy(obstacles)
 	} else if test.Winner != c.b {

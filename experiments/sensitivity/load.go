@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/sensreport"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
@@ -103,7 +103,7 @@ func (q *question) climb(up bool) (steps []*trial, _ error) {
 			return nil, err
 		}
 		takesOver, reverses := q.keepTakeover(t), false
-		q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *finding) { reverses = reverses || !q.isTie(p) })
+		q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *assessment) { reverses = reverses || !q.isTie(p) })
 		for lead, p := range q.leads {
 			// After a reversal, only a change of first place would add to the answer.
 			answered := takesOver || reverses && p.first != q.focus.first && !q.isTie(p)
@@ -119,12 +119,12 @@ func (q *question) climb(up bool) (steps []*trial, _ error) {
 // their order would be expensive to confirm, and would say little.
 func (q *question) keepTakeover(t *trial) bool {
 	winner, best := -1, largeScore
-	q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *finding) {
+	q.each([]*trial{t}, candidate, func(_ *trial, p pair, _ *assessment) {
 		if score := -q.screening(t, p).score(); t.distant && p.first == q.focus.first && !q.isTie(p) && score > best {
 			winner, best = p.second, score
 		}
 	})
-	q.each([]*trial{t}, candidate, func(_ *trial, p pair, f *finding) {
+	q.each([]*trial{t}, candidate, func(_ *trial, p pair, f *assessment) {
 		if winner >= 0 && (p.second != winner || -q.screening(t, p).score() <= largeScore) {
 			f.state = refused
 		}
@@ -140,7 +140,7 @@ func (q *question) settles(previous, t *trial, lead int, up bool) bool {
 	}
 	before, after := q.screening(previous, p), q.screening(t, p)
 	switch {
-	case q.disqualification(after, p).Has(caveat.Weaker, caveat.Async, caveat.Unlogged):
+	case q.disqualification(after, p).Has(finding.Weaker, finding.Async, finding.Unlogged):
 		return true
 	case gains(before.b, after.b, up):
 		return false

@@ -170,7 +170,7 @@ func (q *question) screen(purpose string, trials []*trial) error {
 	}
 	var samples []sample
 	for _, t := range trials {
-		t.findings = make([]finding, len(q.leads))
+		t.findings = make([]assessment, len(q.leads))
 		for i, p := range q.leads {
 			t.findings[i].state = t.initialState(i, p)
 		}
@@ -179,12 +179,12 @@ func (q *question) screen(purpose string, trials []*trial) error {
 		}
 	}
 	for seeds := 1; seeds <= screeningSeeds; seeds++ {
-		q.each(trials, open, func(t *trial, p pair, _ *finding) { samples = append(samples, t.screenPair(p, seeds)...) })
+		q.each(trials, open, func(t *trial, p pair, _ *assessment) { samples = append(samples, t.screenPair(p, seeds)...) })
 		if err := q.sampler.measure(purpose, samples); err != nil {
 			return err
 		}
 		samples = nil
-		q.each(trials, open, func(t *trial, p pair, f *finding) {
+		q.each(trials, open, func(t *trial, p pair, f *assessment) {
 			if c := q.screening(t, p); c.repeats(q.screening(q.given, p)) {
 				f.state = holds
 			} else {
@@ -214,7 +214,7 @@ func (t *trial) hasPartIn(lead int, s state) bool {
 }
 
 // each visits the findings that are in a state.
-func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *finding)) {
+func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *assessment)) {
 	for _, t := range trials {
 		for i, p := range q.leads {
 			if t.findings[i].state == s {
@@ -225,23 +225,23 @@ func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *find
 }
 
 // screeningOutcome interprets the screening c of a lead.
-func (q *question) screeningOutcome(c *comparison, p pair) finding {
+func (q *question) screeningOutcome(c *comparison, p pair) assessment {
 	n, noise := len(c.scores), q.noise(p)
 	score, bound := c.score(), float64(conclusiveT*max(noise, c.deviation()))/math.Sqrt(float64(n))
 	switch {
 	case c.undefined():
 		return inconclusive(c)
 	case n == 1 && score < max(clearScore, float64(clearT*noise)):
-		return finding{state: open}
+		return assessment{state: open}
 	case score > bound, q.isTie(p) && score > -tieBreakingScore:
-		return finding{state: holds}
+		return assessment{state: holds}
 	case score < -tieScore && (score < -bound || n == screeningSeeds):
 		if obstacles := q.disqualification(c, p); len(obstacles) > 0 {
 			return undecidedBy(obstacles)
 		}
-		return finding{state: candidate}
+		return assessment{state: candidate}
 	case n == 2, n < screeningSeeds && math.Abs(score) > tieScore:
-		return finding{state: open}
+		return assessment{state: open}
 	default:
 		return inconclusive(c)
 	}
@@ -249,7 +249,7 @@ func (q *question) screeningOutcome(c *comparison, p pair) finding {
 
 // recheck withdraws the finding that a lead holds if its runs allow no test, or if all screening seeds together do not
 // support it. One clear seed settles a lead, but later steps can add others, on which the leader falls behind or collapses.
-func (q *question) recheck(t *trial, p pair, f *finding) {
+func (q *question) recheck(t *trial, p pair, f *assessment) {
 	if q.isTie(p) || !t.isScreened(p) || t.isConfirmed(p) {
 		return
 	}
@@ -258,7 +258,7 @@ func (q *question) recheck(t *trial, p pair, f *finding) {
 	case overloaded(c.a), c.untestable():
 		*f = inconclusive(c)
 	case c.score() <= 0:
-		*f = finding{state: undecided, reason: "the seeds disagree on the order of " + c.a.Name + " and " + c.b.Name}
+		*f = assessment{state: undecided, reason: "the seeds disagree on the order of " + c.a.Name + " and " + c.b.Name}
 	case len(c.scores) == screeningSeeds && !c.leads(rank.Alpha):
 		*f = inconclusive(c)
 	}

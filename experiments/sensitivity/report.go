@@ -8,10 +8,10 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/sensreport"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
 	"interleave/sim/spec"
@@ -44,7 +44,7 @@ func (q *question) report() (sensreport.Question, []sensreport.Reversal) {
 }
 
 // rankingCaveats returns the caveats that simulate run gives the ranking.
-func (q *question) rankingCaveats() caveat.List {
+func (q *question) rankingCaveats() finding.Caveats {
 	var given rank.Configuration
 	for _, row := range q.order {
 		given.Variants = append(given.Variants, *q.variant(q.given, row, fresh, freshSeeds))
@@ -53,11 +53,11 @@ func (q *question) rankingCaveats() caveat.List {
 }
 
 // caveatsUnder returns the caveats of a trial's findings, or of its effect on a single protocol.
-func (q *question) caveatsUnder(t *trial) (all caveat.List) {
+func (q *question) caveatsUnder(t *trial) (all finding.Caveats) {
 	if len(q.rows) == 1 && t.isConfirmed(q.focus) {
 		c := q.confirmation(t, q.focus)
 		c.b.PlainName = "the given settings"
-		return slices.DeleteFunc(c.test().Caveats, func(x caveat.Caveat) bool { return x.Side == c.b.PlainName })
+		return slices.DeleteFunc(c.test().Caveats, func(x finding.Caveat) bool { return x.Side == c.b.PlainName })
 	}
 	for _, f := range t.findings {
 		all = append(all, f.caveats...)
@@ -66,7 +66,7 @@ func (q *question) caveatsUnder(t *trial) (all caveat.List) {
 }
 
 // distinct removes the repetitions that arise because a row is part of several pairs.
-func distinct(all caveat.List) (kept caveat.List) {
+func distinct(all finding.Caveats) (kept finding.Caveats) {
 	for _, c := range all {
 		if !kept.Contains(c) {
 			kept = append(kept, c)
@@ -97,14 +97,14 @@ func (q *question) command(t *trial) string {
 	return q.sampler.spec.CommandFor(runs, q.sampler.freshRange())
 }
 
-func (q *question) ranking(caveats caveat.List) (rows []sensreport.Row) {
+func (q *question) ranking(caveats finding.Caveats) (rows []sensreport.Row) {
 	var firstRuns []*reports.Result
 	for at, i := range q.order {
 		v := q.variant(q.given, i, fresh, freshSeeds)
 		firstRuns = append(firstRuns, v.Runs[0])
 		rows = append(rows, sensreport.Row{
 			Protocol: v.Name, Value: stats.Interval(v.Value), Isolation: v.Runs[0].Isolation.Promised, Unranked: exclusion(v), Asynchronous: v.Runs[0].RegionLoss != nil,
-			Weaker:    slices.ContainsFunc(caveats, func(c caveat.Caveat) bool { return c.Kind == caveat.Weaker && c.Side == v.Name }),
+			Weaker:    slices.ContainsFunc(caveats, func(c finding.Caveat) bool { return c.Kind == finding.Weaker && c.Side == v.Name }),
 			Untested:  at+1 < len(q.order) && q.confirmation(q.given, pair{i, q.order[at+1]}).untestable(),
 			LeadsNext: at+1 < len(q.order) && slices.Contains(q.leads[:q.significantLeads()], pair{i, q.order[at+1]}),
 		})
@@ -136,7 +136,7 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 		}
 	}
 	ofLeads, ofTies := t.findings[:q.significantLeads()], t.findings[q.significantLeads():]
-	in := func(s state) int { return slices.IndexFunc(ofLeads, func(f finding) bool { return f.state == s }) }
+	in := func(s state) int { return slices.IndexFunc(ofLeads, func(f assessment) bool { return f.state == s }) }
 	switch {
 	case !slices.Contains(t.changed, true):
 		return a
@@ -146,10 +146,10 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 		a.Status, a.Reason = sensreport.Undecided, t.findings[in(undecided)].reason
 	case in(holds) >= 0:
 		a.Status = sensreport.Holds
-	case len(q.leads) == 0 && t.has(q.focus), slices.ContainsFunc(ofTies, func(f finding) bool { return f.state != refused }):
+	case len(q.leads) == 0 && t.has(q.focus), slices.ContainsFunc(ofTies, func(f assessment) bool { return f.state != refused }):
 		a.Status = sensreport.NoLead
 	}
-	if at := slices.IndexFunc(t.findings, func(f finding) bool { return f.untested }); at >= 0 && a.Status != sensreport.Reverses {
+	if at := slices.IndexFunc(t.findings, func(f assessment) bool { return f.untested }); at >= 0 && a.Status != sensreport.Reverses {
 		a.Untested, a.Reason = true, t.findings[at].reason
 	}
 	if !t.isScreened(q.focus) {

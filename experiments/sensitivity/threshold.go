@@ -24,7 +24,7 @@ type step struct {
 func (q *question) findThresholds() error {
 	paths := map[*trial][]step{}
 	var samples []sample
-	q.each(q.trials, reversed, func(t *trial, p pair, _ *finding) {
+	q.each(q.trials, reversed, func(t *trial, p pair, _ *assessment) {
 		if q.isTie(p) { // The order changes at the given value.
 			return
 		}
@@ -40,7 +40,7 @@ func (q *question) findThresholds() error {
 	if err := q.sampler.measure("thresholds", samples); err != nil {
 		return err
 	}
-	q.each(q.trials, reversed, func(t *trial, p pair, f *finding) {
+	q.each(q.trials, reversed, func(t *trial, p pair, f *assessment) {
 		if path := slices.DeleteFunc(slices.Clone(paths[t]), func(s step) bool { return !s.trial.has(p) }); len(path) > 0 && !q.isTie(p) {
 			f.threshold = q.thresholdAlong(path, p, t)
 		}

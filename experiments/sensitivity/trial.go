@@ -26,13 +26,13 @@ type trial struct {
 	standalone, distant bool
 	ignored             []bool // by lead: it is not tested; nil if all are
 
-	runs       []*spec.Run // by row; nil if the row refuses the alternative
-	identities []string    // of runs
-	changed    []bool      // by row: its run differs from that under the given settings
-	redesigned []bool      // by row: the alternative alters its protocol; nil if it alters none
-	refusal    error       // of the first row that refuses
-	screened   []int       // by row: the number of screening seeds
-	findings   []finding   // by lead
+	runs       []*spec.Run  // by row; nil if the row refuses the alternative
+	identities []string     // of runs
+	changed    []bool       // by row: its run differs from that under the given settings
+	redesigned []bool       // by row: the alternative alters its protocol; nil if it alters none
+	refusal    error        // of the first row that refuses
+	screened   []int        // by row: the number of screening seeds
+	findings   []assessment // by lead
 	// confirmation is the stage at which the apparent reversals are tested, and confirmed has its seeds by row.
 	confirmation stage
 	confirmed    []int

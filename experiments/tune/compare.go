@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"interleave/experiments/internal/racing"
-	"interleave/internal/base/note"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // Every confidence interval and test of a report comes from package rank, so that simulate run gives the same ones for
@@ -40,7 +40,7 @@ func (s *tuning) variantOn(seeds int, p racing.Point, m metric.Metric) *rank.Var
 
 // assess sets the change, status and reason of b, at the error rate alpha. It returns the caveats of the winner and of
 // the default.
-func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float64) caveat.List {
+func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float64) finding.Caveats {
 	o := s.outcome
 	tuned, base := s.variant(o.Winner.Point, objective), s.variant(o.Default.Point, objective)
 	pair := tuned.Versus(base, alpha)
@@ -76,7 +76,7 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 }
 
 // longerWaits returns the trade-offs by which the winner lowers a constrained metric.
-func (s *tuning) longerWaits(g *goal) (all caveat.List) {
+func (s *tuning) longerWaits(g *goal) (all finding.Caveats) {
 	for _, k := range g.constraints[:g.given] {
 		m := g.metrics[k.Metric]
 		all = append(all, s.variant(s.outcome.Winner.Point, m).LongerWaits(*s.variant(s.outcome.Default.Point, m))...)
@@ -134,7 +134,7 @@ func clearlyMisses(c *tunereport.Configuration) bool {
 
 // withholds reports whether the gate keeps a point from meeting constraint i on the fresh seeds.
 func (s *tuning) withholds(g *goal, p racing.Point, i int) bool {
-	return i < g.given && !gate.Against(g.bounds[i], s.freshRuns(p, s.outcome.Seeds)...).Stands()
+	return i < g.given && !gate.Against(g.bounds[i], s.freshRuns(p, s.outcome.Seeds)...).Valid()
 }
 
 // significant reports whether a point meets or misses constraint i by more than noise.
@@ -184,7 +184,7 @@ func (s *tuning) effect(g *goal, e racing.Effect, alpha float64) tunereport.Effe
 		if m == g.metrics[0] {
 			// As in a ranking, other work matters only if it may explain the better value.
 			outcome := with.Versus(without, alpha).Outcome
-			effect.OtherWork = outcome == rank.Unlike || outcome == rank.Withheld || !with.Stands()
+			effect.OtherWork = outcome == rank.Unlike || outcome == rank.Withheld || !with.Supported()
 		}
 	}
 	return effect
@@ -213,7 +213,7 @@ func (p *Plan) addLead(r *tunereport.Report, scenario string) {
 		return
 	}
 	pair := best[0].Versus(&best[1], rank.Alpha/float64(pairs))
-	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Withheld || !best[0].Stands() || pair.Outcome == rank.Unranked {
+	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Withheld || !best[0].Supported() || pair.Outcome == rank.Unranked {
 		return
 	}
 	difference := stats.Interval(pair.Difference)

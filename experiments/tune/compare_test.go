@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
 	"interleave/reports/render/charts"
 	"interleave/reports/render/page"
 	"interleave/reports/result"
@@ -134,7 +134,7 @@ func TestFewerVictimsThatWaitLongerAreNoGain(t *testing.T) {
 			out.Starvation = &result.Starvation{RestartsNS: victims * wait, SlowestNS: wait}
 		})
 		b := readBack(t, report).Best[0]
-		if b.Status != want || (b.Reason == tunereport.TradeOff) != (want == tunereport.NotSignificant) || !report.Caveats.Has(caveat.TradeOff) {
+		if b.Status != want || (b.Reason == tunereport.TradeOff) != (want == tunereport.NotSignificant) || !report.Caveats.Has(finding.TradeOff) {
 			t.Errorf("got %s (%s) with %v, want %s with a trade-off", b.Status, b.Reason, report.Caveats, want)
 		}
 	}

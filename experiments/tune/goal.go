@@ -133,7 +133,7 @@ func (g *goal) references() (n int) {
 // would not remove.
 func (g *goal) withheld(r *reports.Result) (why gate.Reason) {
 	for _, bound := range g.bounds {
-		if next := gate.Against(bound, r); !next.Stands() && (why.Stands() || why.NeedsLongerRuns()) {
+		if next := gate.Against(bound, r); !next.Valid() && (why.Valid() || why.NeedsLongerRuns()) {
 			why = next
 		}
 	}
@@ -166,16 +166,16 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Rejected = "no commits"
 	case why.LastingBias():
 		s.Rejected = strings.ReplaceAll(why.Bias.Kind(), "-", " ")
-	case !why.Stands() && !why.NeedsLongerRuns():
-		s.Rejected = strings.ReplaceAll(why.Finding, "-", " ")
+	case !why.Valid() && !why.NeedsLongerRuns():
+		s.Rejected = strings.ReplaceAll(string(why.Finding), "-", " ")
 	case state.Has(outcome.MostlyLate) && !r.Faulted():
 		s.Suspect, s.Short = "overloaded", false
-	case transient && why.Stands():
+	case transient && why.Valid():
 	case state.Has(outcome.TooShort):
 		s.Suspect = tooShort
 	case state.Has(outcome.Trend):
 		s.Suspect = "not in steady state"
-	case !why.Stands():
+	case !why.Valid():
 		s.Suspect = tooShort
 	}
 	return s

@@ -4,9 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 )
 
@@ -34,7 +35,7 @@ func TestWinnerSurvivesShortRuns(t *testing.T) {
 			result.Committed *= 2
 			if c.affected(r) && r.Requests < 6000 && !r.ExtendsRequests() {
 				result.Evidence().Backlog.Grows, result.OldestNS = true, result.WindowNS
-				result.AddNotes(note.Unsteady.With(note.Args{Detail: "too short", Changes: note.Changes{}.Set("requests", "7000")}))
+				result.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: "too short", Changes: note.Changes{}.Set("requests", "7000")}))
 			}
 		})
 		if b, text := report.Best[0], textOf(report); b.Tuned.Settings != c.tuned || b.Status != c.status || !strings.Contains(text, c.want) {

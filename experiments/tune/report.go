@@ -7,12 +7,12 @@ import (
 
 	"interleave/experiments/internal/racing"
 	"interleave/experiments/search"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/sim"
 )
@@ -23,7 +23,7 @@ func (p *Plan) report() *tunereport.Report {
 	g := p.goal
 	r := &tunereport.Report{
 		FormatVersion: tunereport.FormatVersion, Version: sim.Version, Objective: g.metrics[0].String(), Budget: p.budget,
-		Constraints: append([]string{}, slices.Compact(slices.Clone(g.texts[:g.given]))...), Safeguards: g.texts[g.given:], Caveats: caveat.List{},
+		Constraints: append([]string{}, slices.Compact(slices.Clone(g.texts[:g.given]))...), Safeguards: g.texts[g.given:], Caveats: finding.Caveats{},
 	}
 	for _, m := range g.metrics {
 		r.Metrics = append(r.Metrics, tunereport.Metric{Name: m.String(), Title: m.Title(), Unit: unitNames[m.Unit], Maximize: m.Better == metric.Higher, Format: m.Format})

@@ -70,3 +70,9 @@ func (a *Availability) collapsed() *int {
 		return nil
 	}
 }
+
+// Contended is the share of latency in lock waits, backoff and aborted attempts from which conflicts hold a run back.
+const Contended = 0.2
+
+// EndsContended reports whether a backlog, which may be nil, loses a notable share of its time to conflicts.
+func (b *Backlog) EndsContended() bool { return b != nil && b.Blocking+b.Restarts >= Contended }

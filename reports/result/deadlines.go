@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/result/note"
 )
 
 // Misses counts the requests of a run or a class that reached their deadline.
@@ -52,7 +52,7 @@ func (r *Result) failedOf(k *Class) float64 {
 
 // countsErrors reports whether a result tells errors from intended rollbacks, which releases before 0.10 did not.
 func countsErrors(r *Result, _ *Class) bool {
-	_, hadErrors := note.Find(r.NoteDetails, note.ScriptFailures)
+	_, hadErrors := note.Find(r.NoteDetails, noteErrors)
 	return r.Failed != nil || !hadErrors
 }
 

@@ -3,8 +3,8 @@ package result
 import (
 	"cmp"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/result/note"
 )
 
 // Evidence returns the evidence of the run, for a detector to add to.
@@ -28,7 +28,7 @@ func (r *Result) flags() outcome.Flags {
 	f := outcome.Flags{Unstable: o.Has(outcome.FallsBehind), Overloaded: o.Has(outcome.Overloaded)}
 	if o.Has(outcome.NotSteady) {
 		f.Unsteady = r.evidence.Reason()
-		if n, found := note.Find(r.NoteDetails, note.Unsteady); found {
+		if n, found := note.Find(r.NoteDetails, noteUnsteady); found {
 			f.Unsteady = n.Text // it adds the advice
 		}
 	}

@@ -1,6 +1,6 @@
 package result
 
-import "interleave/internal/base/note"
+import "interleave/reports/result/note"
 
 // FormatVersion is the version of the format of result files. It increases when an older program would misread a
 // newer file: when a field changes its meaning, but not when one is added. Files written by release 0.1.0 have no
@@ -24,16 +24,16 @@ type File struct {
 	Runs       []*Result   `json:"runs"`                 // one result for each run
 }
 
-// Finding is a caveat, a note or another statement that qualifies a comparison.
+// Finding is a caveat or a note that qualifies a comparison.
 type Finding struct {
-	Kind     string       `json:"kind"`            // the kind of caveat, of note or of other finding
+	Kind     note.Kind    `json:"kind"`            // the kind of finding
 	Severity string       `json:"severity"`        // critical if it invalidates the answer, warning if it qualifies it, and otherwise info
 	Scope    []string     `json:"scope,omitempty"` // the rows that it is about, unless it is about the whole comparison
 	Remedy   note.Changes `json:"remedy,omitzero"` // the settings that would remove it, if they are known
 	Text     string       `json:"text"`            // its wording, which may change between releases
 }
 
-// Outcome is the verdict on the health of a run.
+// Outcome says whether the numbers of a run can be taken at face value.
 type Outcome struct {
 	Kind     string   `json:"kind"`               // ok, unstable, shut-out, failed, collapsed, overloaded, not-recovered, too-short, failed-requests, unsteady or short-window
 	Symptoms []string `json:"symptoms,omitempty"` // all that is wrong with the run; the first is the cause of its kind

@@ -83,3 +83,9 @@ func checkHistogram(text string, requests uint64, least, most int64) error {
 		return nil
 	}
 }
+
+// LowerBounds says which percentiles of Result.Latency may be below their true values. A simulation measures all of them exactly.
+type LowerBounds struct{ P90, P99, P999 bool }
+
+// LowerBounds returns the percentiles of the run's latency that are only lower bounds.
+func (r *Result) LowerBounds() LowerBounds { return r.lowerBounds }

@@ -8,9 +8,10 @@ import (
 	"time"
 
 	"interleave/internal/base/names"
-	"interleave/internal/base/note"
 	"interleave/internal/base/semver"
 	"interleave/internal/base/shell"
+	"interleave/reports/analysis/percentile"
+	"interleave/reports/result/note"
 )
 
 // migrations convert a stored result to the current form. Each applies to the results from before its release, and must
@@ -23,22 +24,12 @@ var migrations = []struct {
 	{"0.5", renameFlags},
 	{"0.5", classifyStations},
 	{"0.7", (*Result).MarkCensored},
-	{"0.7", func(r *Result) { r.deviations.NearestRank = true }},
+	{"0.7", markRoundedRanks},
 	{"0.9", countLate},
 	{"0.10", deriveRecovery},
-	{"0.11", func(r *Result) { r.deviations.OwnHotSets = true }},
+	{"0.11", noteOwnHotSets},
 	{"0.12", readHotSet},
 }
-
-// Deviations are the ways in which a stored run was modelled or measured differently from any run of this release, and
-// which its other fields do not show.
-type Deviations struct {
-	NearestRank bool // the rank of a percentile was rounded to the nearest integer, and not up
-	OwnHotSets  bool // each client moved a hot set of its own, if the distribution has a moving one
-}
-
-// Deviations returns the zero value unless the result was read.
-func (r *Result) Deviations() Deviations { return r.deviations }
 
 // migrate converts a result that has just been decoded. A malformed version counts as the current one.
 func (r *Result) migrate() {
@@ -51,6 +42,9 @@ func (r *Result) migrate() {
 		}
 	}
 	r.decodeNotes()
+	for i, n := range r.NoteDetails {
+		r.NoteDetails[i] = n.Upgraded()
+	}
 }
 
 // decodeNotes completes NoteDetails with the notes that have only their text, as all had before release 0.5.
@@ -60,7 +54,7 @@ func (r *Result) decodeNotes() {
 	}
 	r.NoteDetails = note.Match(r.Notes, r.NoteDetails, r.Settings().ProtocolLabel)
 	if i := slices.Index(r.Notes, r.Unsteady()); i >= 0 {
-		r.NoteDetails[i].Kind = note.Unsteady
+		r.NoteDetails[i].Kind = noteUnsteady
 	}
 }
 
@@ -87,6 +81,14 @@ func classifyStations(r *Result) {
 			s.Kind = StationCPU
 		}
 	}
+}
+
+// markRoundedRanks marks the percentiles whose rank was rounded to the nearest integer, and is lower than if it is rounded up.
+// The rank of the median is the same either way.
+func markRoundedRanks(r *Result) {
+	n := r.Latency.Count
+	isLower := func(p float64) bool { return uint64(float64(p/100*float64(n))+0.5) != percentile.Rank(p, n) }
+	r.lowerBounds = LowerBounds{P90: isLower(90), P99: isLower(99), P999: isLower(99.9)}
 }
 
 // countLate sets the fields on late requests, all of which counted as starved.
@@ -149,13 +151,24 @@ func impliedRecovery(r *Result) Recovery {
 	}
 }
 
+// noteOwnHotSets adds a note to a closed loop in which each client moved a hot set of its own.
+func noteOwnHotSets(r *Result) {
+	const moving, detail = "moving-hotspot", "each client moved its own hot set"
+	s := r.Settings()
+	moves := s.Distribution == moving || slices.ContainsFunc(r.Phases, func(p Phase) bool { return p.Settings["distribution"] == moving })
+	n := Note{Kind: "own-hot-sets", Category: note.Bias, Args: note.Args{Detail: detail}, Text: "bias: " + detail}
+	if moves && s.Rate == 0 && s.Clients != 1 && !slices.Contains(r.Notes, n.Text) {
+		r.AddNotes(n)
+	}
+}
+
 // readHotSet covers release 0.11, in which a setting could still give each client its own hot set.
 func readHotSet(r *Result) {
 	var spec struct {
 		HotSet string `json:"hot-set"`
 	}
 	if json.Unmarshal(r.Spec, &spec) == nil && spec.HotSet == "per-client" {
-		r.deviations.OwnHotSets = true
+		noteOwnHotSets(r)
 	}
 }
 
@@ -165,9 +178,9 @@ func (f *File) missingCommands() []string {
 	if commands := slices.Concat(f.Missing, f.Unmeasured); commands != nil {
 		return commands
 	}
-	for _, finding := range f.Findings {
+	for _, stated := range f.Findings {
 		var n uint
-		if _, err := fmt.Sscanf(finding.Text, "Incomplete: %d of", &n); err == nil {
+		if _, err := fmt.Sscanf(stated.Text, "Incomplete: %d of", &n); err == nil {
 			return make([]string, min(n, maxFileRuns))
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/outcome"
 )
 
@@ -97,8 +96,15 @@ func TestEarlierResultsGetAVerdictOnRecovery(t *testing.T) {
 
 func TestNotesWithOnlyTextGetTheirKinds(t *testing.T) {
 	r := decode(t, `{"version":"0.4.0","notes":["caveat: no triggers","it drifts"],"unsteady":"it drifts"}`)
-	if n := r.NoteDetails; len(n) != 2 || n[0].Kind != note.Unmodelled || n[1].Kind != note.Unsteady || n[1].Text != "it drifts" {
+	if n := r.NoteDetails; len(n) != 2 || n[0].Kind != "unmodelled" || n[1].Kind != noteUnsteady || n[1].Text != "it drifts" {
 		t.Errorf("got %+v", n)
+	}
+}
+
+func TestRetiredKindsAreReadAsTheirSuccessors(t *testing.T) {
+	r := decode(t, `{"version":"0.12.0","verdict":"ok","notes":["brief"],"note_details":[{"kind":"window-too-short","category":"remark","text":"brief"}]}`)
+	if n := r.NoteDetails[0]; n.Kind != noteShortWindow || n.Text != "brief" || r.Outcome() != outcome.ShortWindow {
+		t.Errorf("got %+v and the outcome %v", n, r.Outcome().Symptoms())
 	}
 }
 

@@ -2,12 +2,19 @@ package result
 
 import (
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
+	"interleave/reports/result/note"
 )
 
-// Note is a remark on a run, with the fields Kind, Category, Args and Text. docs/reference/result-json.md
+// Note is a finding about a run, with the fields Kind, Category, Args and Text. docs/reference/result-json.md
 // lists the kinds and their arguments.
 type Note = note.Note
+
+// These are the kinds of note that this package reads. The table that defines them imports this package.
+const (
+	noteUnsteady    note.Kind = "unsteady"
+	noteShortWindow note.Kind = "short-window"
+	noteErrors      note.Kind = "errors"
+)
 
 // AddNotes appends to both Notes and NoteDetails.
 func (r *Result) AddNotes(notes ...Note) {

@@ -5,16 +5,16 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/result/note"
 )
 
 var ofRecovery = map[Recovery]outcome.Outcome{
 	Collapsed: outcome.Collapse, Overloaded: outcome.OverCapacity, Draining: outcome.NoRecovery, StillDegraded: outcome.NoRecovery,
 }
 
-// Outcome returns the verdict on the run's health.
+// Outcome returns the symptoms that keep the run's numbers from being taken at face value.
 func (r *Result) Outcome() outcome.Outcome {
 	o, all := r.steadiness()|ofRecovery[r.RecoveryVerdict()]|r.backlogSymptom(), r.whole()
 	if r.Verdict.Failed() {
@@ -56,7 +56,7 @@ func (r *Result) steadiness() outcome.Outcome {
 	case observed != 0:
 		return observed
 	}
-	if _, found := note.Find(r.NoteDetails, note.WarmupTooShort, note.WindowTooShort); found {
+	if _, found := note.Find(r.NoteDetails, noteShortWindow); found {
 		return outcome.ShortWindow
 	}
 	return 0
@@ -99,9 +99,9 @@ func (r *Result) LateClasses() (late []*Class) {
 	return late
 }
 
-// hiddenBy returns the symptoms under which the unfinished requests of a class make its latency m meaningless. A run that
+// censoringSymptoms returns the symptoms under which the unfinished requests of a class make its latency m meaningless. A run that
 // only ended too soon may yet serve them all, so they then count only if they are late, and enough to fill the tail of m.
-func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
+func (k *Class) censoringSymptoms(m metric.Metric, tail float64) outcome.Outcome {
 	const endedTooSoon = outcome.TooShort | outcome.NoRecovery
 	_, stuck := k.LateRequests()
 	if m.Name == metric.Latency("max").Name {
@@ -113,19 +113,19 @@ func (k *Class) hiddenBy(m metric.Metric, tail float64) outcome.Outcome {
 	return outcome.FallsBehind &^ endedTooSoon
 }
 
-// Hides returns the symptom that makes a metric look better than the run is, or 0. It is only a part of gate.Bias, and decides no answer.
-// Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up.
-func (r *Result) Hides(m metric.Metric) outcome.Outcome {
+// CensoredBy returns the symptom that makes a metric look better than the run is, or 0. It is only a part of gate.Bias, and
+// decides no answer. Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up.
+func (r *Result) CensoredBy(m metric.Metric) outcome.Outcome {
 	k := r.MeasuredClass(m.Class)
 	if tail, isLatency := m.Tail(); isLatency && k != nil {
 		if r.failedOf(k) > tail {
 			return outcome.FailedRequests
 		}
 		if r.endsInOutage() && k.Unfinished > 0 { // These requests are young, but may have to wait for long.
-			return cmp.Or((r.Outcome() & k.hiddenBy(m, tail)).Cause(), outcome.NoRecovery)
+			return cmp.Or((r.Outcome() & k.censoringSymptoms(m, tail)).Cause(), outcome.NoRecovery)
 		}
 		if k.Name == metric.All || k.hasLateUnfinished() || r.endsUnfinished(k) { // A class with priority can keep up while another does not.
-			if symptom := r.Outcome() & k.hiddenBy(m, tail); symptom != 0 {
+			if symptom := r.Outcome() & k.censoringSymptoms(m, tail); symptom != 0 {
 				return symptom.Cause()
 			}
 		}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/result/note"
 )
 
 func TestFailedRequestsHideLatencies(t *testing.T) {
@@ -24,7 +24,7 @@ func TestFailedRequestsHideLatencies(t *testing.T) {
 	} {
 		r := &c.run
 		r.Verdict = VerdictOK
-		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.Hides(metric.Latency(name)) == 0 })
+		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.CensoredBy(metric.Latency(name)) == 0 })
 		if failed, _ := r.Measure(metric.All, metric.Failed); failed != c.failed || strings.Join(hidden, " ") != c.hidden {
 			t.Errorf("a failed share of %v hides %v, want %v and %s", failed, hidden, c.failed, c.hidden)
 		}
@@ -47,7 +47,7 @@ func TestStuckRequestsHideLatencies(t *testing.T) {
 		r := &Result{Verdict: VerdictOK, Committed: 1000 - c.stuck, Unfinished: c.stuck}
 		r.Starvation = &Starvation{Rule: RuleOvertaken, Late: c.stuck, LateUnfinished: c.stuck}
 		r.SetAvailability(&Availability{Faults: []Fault{{}}, Verdict: c.verdict})
-		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.Hides(metric.Latency(name)) == 0 })
+		hidden := slices.DeleteFunc(strings.Fields("mean p50 p99 p99.9 max"), func(name string) bool { return r.CensoredBy(metric.Latency(name)) == 0 })
 		if strings.Join(hidden, " ") != c.hidden {
 			t.Errorf("%s with %d stuck requests hides %v, want %q", c.verdict, c.stuck, hidden, c.hidden)
 		}

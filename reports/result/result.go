@@ -190,8 +190,8 @@ type Result struct {
 	missing   []string           // see Missing
 	alignment settings.Alignment // see Aligned
 
-	evidence   outcome.Evidence // see Evidence
-	deviations Deviations       // see Deviations
+	evidence    outcome.Evidence // see Evidence
+	lowerBounds LowerBounds
 
 	fromFile bool             // see Printable
 	commit   string           // see Commit

@@ -51,8 +51,8 @@ func (r *Result) ClassesIn(k *Class) (all []ClassCounts) {
 	return all
 }
 
-// PoolsClasses reports whether the value of m is only a lower bound. Results before version 0.12 do not divide a zone, a
-// locality or a phase by class, so they give the share of all its requests.
+// PoolsClasses reports whether the value of m is only a lower bound. That is so if m is the share of the worst class in a zone, a
+// locality or a phase, and the result has only the share of all that group's requests.
 func (r *Result) PoolsClasses(m metric.Metric) bool {
 	if !m.TakesWorstClass() || !r.HasClasses() {
 		return false

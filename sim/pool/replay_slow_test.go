@@ -5,8 +5,9 @@ package pool
 import (
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 )
 
@@ -19,7 +20,7 @@ func TestSnapshots(t *testing.T) {
 	// The leader compacts its log before this follower has answered.
 	far := runsOf(t, long+"replication=quorum "+distantFollower("3000"))[0]
 	r := execute(t, sim.Run, far, AsSpecified)
-	if _, noted := note.Find(r.NoteDetails, note.ModelInexact); !noted || !hasCheck(r, result.ReplicasCheck) {
+	if _, noted := note.Find(r.NoteDetails, finding.ModelInexact); !noted || !hasCheck(r, result.ReplicasCheck) {
 		t.Errorf("notes %q and checks %v, want those of a run on the library", r.Notes, r.Checks)
 	}
 }

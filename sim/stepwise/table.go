@@ -8,7 +8,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim/stepwise/tracefmt"
 	"interleave/txnproto/schedule"
 )
@@ -117,7 +118,7 @@ func table(runs []*Result, style layout.Styler) string {
 		notes.Wrap("", "The simulator differs from the textbook's rules under "+strings.Join(differing, ", ")+".")
 	}
 	if at := slices.IndexFunc(runs, func(r *Result) bool { return r.Server != "" }); at >= 0 {
-		notes.Line(note.ModelledServer.With(note.Args{Detail: runs[at].Server}).Text)
+		notes.Line(finding.Note(finding.ModelledServer, note.Args{Detail: runs[at].Server}).Text)
 	}
 	if notes.String() == "" {
 		return t.Text(layout.ScreenWidth)

@@ -31,7 +31,7 @@ var commandLineText = zone{
 	// These document flags, metrics and columns for the command line's help.
 	"reports/result/fields.go", "reports/result/metrics.go",
 	// These concern files that the web UI cannot read or write.
-	"internal/base/note/decode.go", "sim/pool/pool.go", "sim/pool/store", "workloads/ycsbfile.go", "workloads/ycsbignored.go",
+	"reports/result/note/stored.go", "sim/pool/pool.go", "sim/pool/store", "workloads/ycsbfile.go", "workloads/ycsbignored.go",
 }
 
 // literalFlag matches a flag in a sentence. A flag in a quoted command does not count.
@@ -115,7 +115,7 @@ func checkLostReferences(m *Module) []Finding {
 var textReaders = zone{
 	"internal/base/input/yamlfile",    // the errors of the YAML library
 	"internal/base/message/errors.go", // the text of fmt.Errorf around a wrapped error
-	"internal/base/note/decode.go",    // the notes of older results and of other modules
+	"reports/result/note/stored.go",    // the notes of older results and of other modules
 	"reports/render/label/runs.go",    // the explanation of a verdict, which older results begin with its name
 	"sim/spec/notes.go",               // the errors of other modules' workloads
 	"tools",                           // the errors of real servers
@@ -143,7 +143,7 @@ func checkSearches(m *Module) []Finding {
 // finishedText has the fields and methods that hold text for the reader, by the name of their type.
 var finishedText = map[string][]string{
 	messagePackage + ".Message":          {"String"},
-	"interleave/internal/base/note.Note": {"Text"},
+	"interleave/reports/result/note.Note": {"Text"},
 	"interleave/reports/result.Result":   {"Why", "Unsteady"},
 }
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -300,13 +299,13 @@ func (w *Workload) check(final txnproto.View) error {
 	return nil
 }
 
-// Notes returns the run's notes: failed scripts, then the statements' caveats.
-func (w *Workload) Notes(txnproto.View) (notes []note.Note) {
-	if w.failed > 0 {
-		firstError := strings.TrimSpace(strings.ReplaceAll(w.first, "\n", " "))
-		notes = append(notes, note.ScriptFailures.With(note.Args{Count: uint64(w.failed), Detail: firstError}))
-	}
-	var caveats []message.Message
+// Failures returns the number of script executions that failed, and the first error on one line.
+func (w *Workload) Failures() (count uint64, first string) {
+	return uint64(w.failed), strings.TrimSpace(strings.ReplaceAll(w.first, "\n", " "))
+}
+
+// Unmodelled names what the statements of the run use, and the simulator accepts but does not model.
+func (w *Workload) Unmodelled() (caveats []message.Message) {
 	for _, s := range w.scripts {
 		for i := range s.commands {
 			if s.commands[i].does != runs {
@@ -322,10 +321,7 @@ func (w *Workload) Notes(txnproto.View) (notes []note.Note) {
 	for _, text := range w.db.RuntimeCaveats() {
 		caveats = append(caveats, message.Text(text))
 	}
-	for _, m := range append(caveats, w.db.PlanCaveats(len(w.clients))...) {
-		notes = append(notes, note.Unmodelled.With(note.Args{DetailMessage: m}))
-	}
-	return notes
+	return append(caveats, w.db.PlanCaveats(len(w.clients))...)
 }
 
 // Ask runs a query on the final state, and returns its rows with the names of their columns.

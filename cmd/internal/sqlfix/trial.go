@@ -14,11 +14,12 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/summary"
+	"interleave/reports/result/note"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -201,7 +202,7 @@ func (f *fix) hasInvariant() bool {
 // ran serially.
 func (t *Trial) failsConcurrently(f *fix) bool {
 	r := f.result
-	failures, _ := note.Find(r.NoteDetails, note.ScriptFailures)
+	failures, _ := note.Find(r.NoteDetails, finding.Errors)
 	failed := int(failures.Args.Count)
 	if failed == 0 {
 		return false

@@ -7,11 +7,10 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
@@ -68,9 +67,9 @@ func impliedByProtocol(r *spec.Run, setting string) bool {
 // Caveats words the caveats of conclusions about the same runs, which are shown with their failures. A caveat that depends on
 // the metric gets a sentence for each.
 func Caveats(conclusions ...*rank.Conclusion) (critical, warnings []string) {
-	byMetric := map[string]caveat.List{}
+	byMetric := map[string]finding.Caveats{}
 	for _, conclusion := range conclusions {
-		for _, c := range ranktext.CaveatsOf(conclusion).Without(caveat.Unsteady) { // The notes have that for each run.
+		for _, c := range ranktext.CaveatsOf(conclusion).Without(finding.Unsteady) { // The notes have that for each run.
 			byMetric[c.Metric] = append(byMetric[c.Metric], c)
 		}
 	}
@@ -78,7 +77,7 @@ func Caveats(conclusions ...*rank.Conclusion) (critical, warnings []string) {
 	for _, m := range slices.Sorted(maps.Keys(byMetric)) {
 		all = append(all, findings.Writer{Wording: webtext.Browser}.OfCaveats(byMetric[m])...)
 	}
-	return all.Beside(caveat.Failed).Lines(note.SeverityWarning)
+	return all.Beside(finding.Failed).Lines(finding.Warning)
 }
 
 // Notes returns the notes on the settings and on the runs.

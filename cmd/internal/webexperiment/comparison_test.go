@@ -9,13 +9,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/charts"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/summary"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 // sweepOf returns runs with the given throughputs, at the values 2, 4, 6 and so on of the setting in the format.
@@ -49,7 +50,7 @@ func TestTheBestValueOfEachSeriesIsRinged(t *testing.T) {
 func TestNotesNameProtocolsAsTheTableDoes(t *testing.T) {
 	results := slices.Concat(sweepOf("2pl", `"ops":%d`, 100, 200), sweepOf("to", `"ops":%d`, 300, 400))
 	for _, r := range results[2:] {
-		r.AddNotes(note.LinkSaturated.Note())
+		r.AddNotes(finding.Note(finding.LinkSaturated, note.Args{}))
 	}
 	notes := comparisonView(results, nil, &timelineLinks{listed: true}).Notes
 	if len(notes) != 1 || !strings.Contains(notes[0], "TO") {

@@ -5,11 +5,10 @@ import (
 	"strings"
 
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/steady"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/plot"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
@@ -141,7 +140,7 @@ func (p *plotter) value(c *rank.Configuration, id string, m measure, scale value
 		}
 	}
 	if out.Failed = hasFailed(runs); out.Failed {
-		out.Interval = caveattext.Mark(caveat.Failed)
+		out.Interval = finding.Mark(finding.Failed)
 	}
 	if p.timelines.bySeries(c) {
 		out.Timelines = p.timelines.ofOne(runs)
@@ -171,7 +170,7 @@ func (p *plotter) footnotes(panel *panel) (notes []string) {
 	}
 	note(ranktext.RingsNote(p.main[0].By), p.isRinged)
 	note("* "+ranktext.WeakerHeading, func(v rank.Variant) bool { return p.series.byID[v.ID].Weak })
-	note(prose.UnsteadyMark+" "+caveattext.Mark(caveat.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
+	note(prose.UnsteadyMark+" "+finding.Mark(finding.Unsteady), func(v rank.Variant) bool { return p.isUnsteady(v.Runs) })
 	note("× a run failed", func(v rank.Variant) bool { return panel.xs != nil && hasFailed(v.Runs) })
 	note("Each value is at its own peak load", isAtPeak)
 	if slices.ContainsFunc(panel.configurations, p.timelines.bySeries) {

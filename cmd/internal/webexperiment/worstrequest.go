@@ -9,11 +9,12 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webtext"
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/runtext"
+	"interleave/reports/result/note"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -43,7 +44,7 @@ func victimOf(runs []*reports.Result, class, label string) *victim {
 			Spec: string(r.Spec), Warmup: time.Duration(r.WarmupNS), Class: v.Class, Label: label,
 			Hints: webtext.Browser.RenderAll(runtext.StarvationHints(r, r.Class(v.Class))),
 		}
-		_, worst.ModelInexact = note.Find(r.NoteDetails, note.ModelInexact)
+		_, worst.ModelInexact = note.Find(r.NoteDetails, finding.ModelInexact)
 		if listed := runset.WorstRequest(r, v.Class); listed.Class == v.Class {
 			worst.Request = txnproto.RequestID(listed.Request)
 		}

@@ -6,15 +6,16 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 func TestReferencesToSettingsTravelWithTheResult(t *testing.T) {
 	sent := &result.Result{}
 	sent.SetWhy(message.Use("replication", "raft"))
 	sent.SetIsolationNote(message.Setting("check-window"))
-	sent.AddNotes(note.Reconnaissance.Note(), note.Unmodelled.With(note.Args{DetailMessage: message.Setting("start-time")}))
+	sent.AddNotes(finding.Note(finding.Reconnaissance, note.Args{}), finding.Note(finding.Unmodelled, note.Args{DetailMessage: message.Setting("start-time")}))
 	text, err := Encode(sent)
 	if err != nil {
 		t.Fatal(err)

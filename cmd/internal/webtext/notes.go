@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // NoteList is the list of notes under a comparison or an experiment. The zero value is empty.
@@ -71,7 +72,7 @@ func (l *NoteList) AddResults(results []*result.Result) {
 // textOf returns the text of a note. A departure from a published design begins with the protocol's
 // full name, instead of the command line's label.
 func (l *NoteList) textOf(n result.Note) string {
-	if n.Kind != note.DesignDeparture || n.Args.Protocol == "" {
+	if n.Kind != finding.DesignDeparture || n.Args.Protocol == "" {
 		return n.Text
 	}
 	return label.ProtocolTitle(n.Args.Protocol) + " " + message.Renderer(l.render).Render(n.Detail())

@@ -11,10 +11,10 @@ import (
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webresult"
 	"interleave/course/conflict"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/plot"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // resultsOf returns the results of a comparison, and fails the test if one has a warning.

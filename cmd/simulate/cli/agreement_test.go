@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"html"
 	"math/rand/v2"
@@ -15,8 +14,9 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/fuzz/fuzzer"
 	"interleave/sim/pool/store"
@@ -80,16 +80,23 @@ var denials = []struct {
 	{regexp.MustCompile(`% of (its|the) requests`), []string{"failed < 1%", "p99 < 1000h"}},
 }
 
+func isCaveat(f result.Finding) bool {
+	return finding.HasCaveats(f.Kind) && !strings.HasPrefix(f.Text, "note: ")
+}
+
 // contradictions returns the respects in which the outputs disagree.
 func (o *outputs) contradictions() (all []string) {
 	for _, f := range o.file.Findings {
 		// The first two kinds have sections of their own, and several departures are only counted.
-		if f.Severity == "info" || slices.Contains([]string{"failed", "weaker", "design-departure"}, f.Kind) {
+		if f.Severity == "info" || slices.Contains([]note.Kind{finding.Failed, finding.Weaker, finding.DesignDeparture}, f.Kind) {
 			continue
 		}
-		words := cmp.Or(caveattext.Mark(caveat.Kind(f.Kind)), fmt.Sprintf("%.30s", strings.TrimPrefix(plainWords(f.Text), "note: ")))
+		words := fmt.Sprintf("%.30s", strings.TrimPrefix(plainWords(f.Text), "note: "))
+		if isCaveat(f) {
+			words = finding.Mark(f.Kind)
+		}
 		for name, text := range o.texts {
-			sharesLine := f.Remedy != nil && strings.Contains(text, strings.ReplaceAll(f.Kind, "-", " "))
+			sharesLine := f.Remedy != nil && strings.Contains(text, finding.Mark(f.Kind))
 			statesEach := name == "captions" && f.Kind == "baseline-notes"
 			if !strings.Contains(text, words) && !sharesLine && !statesEach {
 				all = append(all, fmt.Sprintf("only JSON, and not the %s, has %q", name, f.Text))
@@ -107,7 +114,7 @@ func (o *outputs) contradictions() (all []string) {
 			}
 		}
 	}
-	answers := gate.Withheld(gate.Claim{Side: caveat.Side{Runs: o.file.Runs}}).Stands()
+	answers := gate.Withheld(gate.Claim{Side: caveat.Side{Runs: o.file.Runs}}).Valid()
 	for name, flag := range map[string]bool{"unsteady": r.Unsteady() != "", "unstable": r.Unstable(), "overloaded": r.Overloaded()} {
 		if strings.Contains(o.csv, ",all,"+name+",1,") != flag || o.meets(name+" < 1") != (answers && !flag) || flag && healthy {
 			all = append(all, "JSON, CSV and --require differ in "+name)
@@ -116,7 +123,7 @@ func (o *outputs) contradictions() (all []string) {
 	if !strings.Contains(o.csv, ","+o.file.Outcomes[0].Kind+"\n") {
 		all = append(all, "JSON and CSV differ in the outcome")
 	}
-	if !healthy && !slices.ContainsFunc(o.file.Findings, func(f result.Finding) bool { return caveattext.Mark(caveat.Kind(f.Kind)) != "" }) {
+	if !healthy && !slices.ContainsFunc(o.file.Findings, isCaveat) {
 		all = append(all, "no caveat states the outcome "+o.file.Outcomes[0].Kind)
 	}
 	return all

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/percentile"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto/engine/wire"
@@ -39,31 +39,31 @@ func endsIn(state result.Recovery) func(*reports.Result) {
 	}
 }
 
-var caveatExamples = map[caveat.Kind]caveatExample{
-	caveat.ClientLimit:     {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
-	caveat.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
-	caveat.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Evidence().Backlog.Grows = true }},
-	caveat.ShutOut:         {flaw: shutsOut},
-	caveat.Collapsed:       {flaw: endsIn(result.Collapsed)},
-	caveat.NotRecovered:    {flaw: endsIn(result.Draining)},
-	caveat.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakNone }},
-	caveat.MissingClass:    {flaw: longRequests(0, 0, 5000)},
-	caveat.GivenUp:         {flaw: longRequests(3000, 2000, 0)},
-	caveat.RolledBack:      {flaw: longRequests(3000, 0, 2000)},
-	caveat.OtherMix:        {flaw: longRequests(1000, 0, 0)},
-	caveat.FewerWrites:     {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
-	caveat.Weaker:          {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
-	caveat.Unlogged:        {flaw: func(r *reports.Result) { r.Execution = &result.Execution{Unlogged: true} }},
-	caveat.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &result.RegionLoss{Transactions: 5} }},
-	caveat.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
-	caveat.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
-	caveat.TradeOff:        {metric: "short.p99", classes: "short:1;long:1:ops=9", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
-	caveat.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, result.Availability{}) }},
-	caveat.TooShort: {flaw: func(r *reports.Result) {
+var caveatExamples = map[note.Kind]caveatExample{
+	finding.ClientLimit:     {rate: 500, flaw: func(r *reports.Result) { r.Breakdown[wire.PartAdmission] = r.Breakdown[wire.PartNetwork] }},
+	finding.Failed:          {flaw: func(r *reports.Result) { r.Verdict, r.Why = reports.VerdictIsolation, "a lost update" }},
+	finding.Unstable:        {flaw: func(r *reports.Result) { transient(r); r.Evidence().Backlog.Grows = true }},
+	finding.ShutOut:         {flaw: shutsOut},
+	finding.Collapsed:       {flaw: endsIn(result.Collapsed)},
+	finding.NotRecovered:    {flaw: endsIn(result.Draining)},
+	finding.NoPeak:          {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakNone }},
+	finding.MissingClass:    {flaw: longRequests(0, 0, 5000)},
+	finding.GivenUp:         {flaw: longRequests(3000, 2000, 0)},
+	finding.RolledBack:      {flaw: longRequests(3000, 0, 2000)},
+	finding.OtherMix:        {flaw: longRequests(1000, 0, 0)},
+	finding.FewerWrites:     {oneProtocol: true, flaw: func(r *reports.Result) { r.Classes[1].OpsMean, r.Resources.LogEntries = 1, 0 }},
+	finding.Weaker:          {tuned: "si", flaw: func(r *reports.Result) { r.Isolation.Promised = "snapshot" }},
+	finding.Unlogged:        {flaw: func(r *reports.Result) { r.Execution = &result.Execution{Unlogged: true} }},
+	finding.Async:           {flaw: func(r *reports.Result) { r.RegionLoss = &result.RegionLoss{Transactions: 5} }},
+	finding.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
+	finding.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
+	finding.TradeOff:        {metric: "short.p99", classes: "short:1;long:1:ops=9", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
+	finding.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, result.Availability{}) }},
+	finding.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
 		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &result.Starvation{Unfinished: 1, LateUnfinished: 1}, &result.Starvation{Unfinished: 1, LateUnfinished: 1}
 	}},
-	caveat.LongerDeadline: {both: true, deadline: "50ms", flaw: func(r *reports.Result) {
+	finding.LongerDeadline: {both: true, deadline: "50ms", flaw: func(r *reports.Result) {
 		r.Misses = &result.Misses{}
 		for _, k := range []*result.Class{&r.Classes[0], &r.Classes[1], &r.Zones.Clients[0], &r.Zones.Clients[1]} {
 			k.Latency.MaxNS = 1e8
@@ -73,46 +73,46 @@ var caveatExamples = map[caveat.Kind]caveatExample{
 			r.Classes[1].Misses = &result.Misses{DeadlineNS: 5e7}
 		}
 	}},
-	caveat.KeyHints:      {flaw: func(r *reports.Result) { r.AddNotes(note.KeyHints.With(note.Args{Subject: "mine"})) }},
-	caveat.FreeDecisions: {flaw: func(r *reports.Result) { r.AddNotes(note.FreeDecisions.With(note.Args{Subject: "mine"})) }},
-	caveat.FewerLatches: {both: true, flaw: func(r *reports.Result) {
+	finding.KeyHints:      {flaw: func(r *reports.Result) { r.AddNotes(finding.Note(finding.KeyHints, note.Args{Subject: "mine"})) }},
+	finding.FreeDecisions: {flaw: func(r *reports.Result) { r.AddNotes(finding.Note(finding.FreeDecisions, note.Args{Subject: "mine"})) }},
+	finding.FewerLatches: {both: true, flaw: func(r *reports.Result) {
 		if r.Protocol() == "2pl" {
 			r.Resources.LatchedSteps, r.Resources.LatchWaitNS = []string{"releases"}, r.WindowNS
 		}
 	}},
-	caveat.NoFault: {flaw: func(r *reports.Result) { r.AddNotes(note.FaultNotStarted.With(note.Args{Duration: time.Minute})) }},
-	caveat.Errors: {both: true, flaw: func(r *reports.Result) {
+	finding.NoFault: {flaw: func(r *reports.Result) { r.AddNotes(finding.Note(finding.NoFault, note.Args{Duration: time.Minute})) }},
+	finding.Errors: {both: true, flaw: func(r *reports.Result) {
 		r.RolledBack, r.Errors, r.Classes[1].RolledBack, r.Classes[1].Errors = 900, 900, 900, 900
 	}},
-	caveat.Overloaded: {flaw: func(r *reports.Result) {
+	finding.Overloaded: {flaw: func(r *reports.Result) {
 		r.Classes[1].Starvation = lateRequests(4000)
 		r.Starvation = lateRequests(4000)
 	}},
-	caveat.FreshKeys: {freshKeys: true, flaw: func(r *reports.Result) { r.AbortRatio = max(r.AbortRatio, 0.4) }},
-	caveat.LastingLoss: {flaw: func(r *reports.Result) {
+	finding.FreshKeys: {freshKeys: true, flaw: func(r *reports.Result) { r.AbortRatio = max(r.AbortRatio, 0.4) }},
+	finding.LastingLoss: {flaw: func(r *reports.Result) {
 		fake.AddFault(r, result.Availability{Verdict: result.Recovered, RecoveryNS: new(int64(1e9)), LastingLoss: &result.LastingLoss{Before: 10, After: 8}})
 	}},
-	caveat.NeverRan: {flaw: func(r *reports.Result) {
+	finding.NeverRan: {flaw: func(r *reports.Result) {
 		inPilot := &result.Starvation{Threshold: &result.Threshold{UncontendedNS: 1e6}}
 		r.Classes = append(r.Classes, result.Class{Name: "rare", Starvation: inPilot})
 	}},
-	caveat.PhaseBacklog: {flaw: func(r *reports.Result) {
+	finding.PhaseBacklog: {flaw: func(r *reports.Result) {
 		r.Phases = []result.Phase{{Class: result.Class{Name: "sale"}, ToNS: r.WindowNS, Backlog: &result.PhaseBacklog{After: 900, LastsNS: 1e9, Drained: true}}}
 	}},
-	caveat.PhaseChange: {flaw: func(r *reports.Result) {
+	finding.PhaseChange: {flaw: func(r *reports.Result) {
 		endsIn(result.Draining)(r)
 		r.Phases = []result.Phase{{Class: result.Class{Name: "calm"}, ToNS: 1e9}, {Class: result.Class{Name: "sale"}, FromNS: 1e9, ToNS: 2e9}}
 	}},
-	caveat.OwnHotSets: {flaw: func(r *reports.Result) {
+	finding.OwnHotSets: {flaw: func(r *reports.Result) {
 		r.Phases = []result.Phase{{Class: result.Class{Name: "moving"}, ToNS: r.WindowNS, Settings: map[string]string{"distribution": "moving-hotspot"}}}
 		fake.StoreAs(r, "0.10.0")
 	}},
-	caveat.Unsteady:        {flaw: transient},
-	caveat.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(note.WindowTooShort.Note()) }},
-	caveat.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakRising }},
-	caveat.MissedCondition: {peak: true, flaw: func(r *reports.Result) { r.AbortRatio = 0.6 }},
-	caveat.Undefined:       {metric: "p99", flaw: func(r *reports.Result) { r.Latency, r.Committed = result.Latency{}, 0 }},
-	caveat.UnequalLength: {metric: "deadlocks", flaw: func(r *reports.Result) {
+	finding.Unsteady:        {flaw: transient},
+	finding.ShortWindow:     {flaw: func(r *reports.Result) { r.AddNotes(finding.Note(finding.ShortWindow, note.Args{})) }},
+	finding.LowerBound:      {peak: true, flaw: func(r *reports.Result) { r.Peak.Shape = result.PeakRising }},
+	finding.MissedCondition: {peak: true, flaw: func(r *reports.Result) { r.AbortRatio = 0.6 }},
+	finding.Undefined:       {metric: "p99", flaw: func(r *reports.Result) { r.Latency, r.Committed = result.Latency{}, 0 }},
+	finding.UnequalLength: {metric: "deadlocks", flaw: func(r *reports.Result) {
 		r.Committed, r.Classes[0].Committed, r.Classes[1].Committed, r.WindowNS = 5000, 2500, 2500, r.WindowNS/2
 	}},
 }
@@ -140,7 +140,7 @@ func shutsOut(r *reports.Result) {
 
 func transient(r *reports.Result) {
 	fake.Unsteady(r)
-	r.AddNotes(note.Unsteady.With(note.Args{Detail: "throughput declines"}))
+	r.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: "throughput declines"}))
 }
 
 func longRequests(committed, givenUp, rolledBack uint64) func(*reports.Result) {

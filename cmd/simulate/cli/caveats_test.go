@@ -16,9 +16,9 @@ import (
 	"interleave/cmd/internal/webwatch"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/pool"
 )
@@ -28,37 +28,37 @@ type caveatOutput struct {
 	name   string // a command with any of its flags, or a package of the web UI
 	render func(*testing.T, caveatExample) string
 	own    ownMarks
-	never  []caveat.Kind // the kinds that cannot arise in it
+	never  []note.Kind // the kinds that cannot arise in it
 }
 
 // ownMarks has the words with which an output shows some kinds in place of their marks.
-type ownMarks = map[caveat.Kind]string
+type ownMarks = map[note.Kind]string
 
 var (
-	ofPeaks = []caveat.Kind{caveat.NoPeak, caveat.LowerBound, caveat.MissedCondition}
+	ofPeaks = []note.Kind{finding.NoPeak, finding.LowerBound, finding.MissedCondition}
 	// These need a choice of the metric.
-	ofTotalsAndClasses = []caveat.Kind{caveat.UnequalLength, caveat.TradeOff}
-	ofMetrics          = []caveat.Kind{caveat.Undefined, caveat.UnequalLength, caveat.TradeOff}
+	ofTotalsAndClasses = []note.Kind{finding.UnequalLength, finding.TradeOff}
+	ofMetrics          = []note.Kind{finding.Undefined, finding.UnequalLength, finding.TradeOff}
 	// The other outputs always have several seeds, or name no leader.
-	ofOneSeed  = []caveat.Kind{caveat.OneSeed}
-	ofRankings = []caveat.Kind{caveat.OneSeed, caveat.UnequalSettings, caveat.FewerLatches, caveat.KeyHints, caveat.FreeDecisions}
+	ofOneSeed  = []note.Kind{finding.OneSeed}
+	ofRankings = []note.Kind{finding.OneSeed, finding.UnequalSettings, finding.FewerLatches, finding.KeyHints, finding.FreeDecisions}
 	// A search of this version has no such run.
-	ofOldResults = []caveat.Kind{caveat.OwnHotSets}
+	ofOldResults = []note.Kind{finding.OwnHotSets}
 	// The sides of a regression test, and the protocols in Watch, have the same deadline.
-	ofDeadlines = []caveat.Kind{caveat.LongerDeadline}
+	ofDeadlines = []note.Kind{finding.LongerDeadline}
 )
 
 func caveatOutputs() []caveatOutput {
 	const sweep, tune, sensitivity = "--ops 1..6", "--vary backoff --budget 40", "--vary fsync"
-	rejected := ownMarks{caveat.Undefined: "rejected"}
-	findings := ownMarks{caveat.NoPeak: "no load meets", caveat.HiddenGroup: "throughput of zone:far"}
+	rejected := ownMarks{finding.Undefined: "rejected"}
+	findings := ownMarks{finding.NoPeak: "no load meets", finding.HiddenGroup: "throughput of zone:far"}
 	all := []caveatOutput{
 		{"run --format answer", printed("run"), nil, nil},
 		{"run, as a table", printed("run " + sweep), nil, nil},
 		{"run, as a grid", printed("run --keys 100..800:100 " + sweep), nil, nil},
 		{"run, as counts", printed("run --keys 100,200,300 --cpus 1..3 --ops 1..3"), nil, nil},
 		{"run --x", printed("run --x ops --ops 1,2"), nil, nil},
-		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), nil, slices.Concat(ofRankings, []caveat.Kind{caveat.ClientLimit, caveat.Unstable, caveat.TooShort, caveat.Unsteady, caveat.ShortWindow})},
+		{"run --fault", printed("run --replication raft --fault crash:n1@1s"), nil, slices.Concat(ofRankings, []note.Kind{finding.ClientLimit, finding.Unstable, finding.TooShort, finding.Unsteady, finding.ShortWindow})},
 		{"run --format table", printed("run --details"), nil, nil},
 		{"run --until", printed("run --until abort_ratio>0.9"), nil, slices.Concat(ofPeaks, ofMetrics, ofOneSeed, ofOldResults)},
 		{"run --html", written("run --html", ""), nil, nil},
@@ -94,6 +94,10 @@ var withoutComparison = []string{
 	"new", "test",
 }
 
+func caveatKinds() []note.Kind {
+	return slices.DeleteFunc(finding.Kinds(), func(k note.Kind) bool { return !finding.HasCaveats(k) })
+}
+
 // In the default suite, each output gets one kind.
 func testCaveats(t *testing.T) {
 	outputs := caveatOutputs()
@@ -102,7 +106,7 @@ func testCaveats(t *testing.T) {
 			t.Errorf("add %q to caveatOutputs, or to withoutComparison", name)
 		}
 	}
-	for _, kind := range caveattext.Kinds() {
+	for _, kind := range caveatKinds() {
 		if _, ok := caveatExamples[kind]; !ok {
 			t.Fatalf("add %s to caveatExamples", kind)
 		}
@@ -110,7 +114,7 @@ func testCaveats(t *testing.T) {
 	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
 			controls := map[string]string{}
-			kinds := slices.DeleteFunc(caveattext.Kinds(), func(k caveat.Kind) bool { return slices.Contains(o.never, k) })
+			kinds := slices.DeleteFunc(caveatKinds(), func(k note.Kind) bool { return slices.Contains(o.never, k) })
 			for k, kind := range kinds {
 				if !suite.Samples(t, len(kinds), i, k) {
 					continue
@@ -120,7 +124,7 @@ func testCaveats(t *testing.T) {
 				if controls[key] == "" {
 					controls[key] = o.render(t, example.flawless())
 				}
-				mark := cmp.Or(o.own[kind], caveattext.Mark(kind))
+				mark := cmp.Or(o.own[kind], finding.Mark(kind))
 				count := func(text string) int { return strings.Count(strings.ToLower(oneLine(text)), mark) }
 				if text := o.render(t, example); count(text) <= count(controls[key]) {
 					t.Errorf("%s: the flaw adds no %q to:\n%.2500s", kind, mark, text)

@@ -15,7 +15,9 @@ import (
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
+	"interleave/reports/finding"
 	"interleave/reports/render/suggest"
+	"interleave/reports/result/note"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
@@ -70,7 +72,7 @@ func applyExtensions(env *environment, c *cobra.Command) {
 	default:
 		for _, e := range registry.Extensions() {
 			if e.Replaces {
-				env.note(e.Note().Text)
+				env.note(finding.Note(finding.ReplacesBuiltIn, note.Args{Subject: e.Title(), Detail: e.Package}).Text)
 			}
 		}
 	}

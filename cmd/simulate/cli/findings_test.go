@@ -7,14 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	runoutcome "interleave/reports/analysis/outcome"
-	"interleave/reports/render/caveattext"
-	"interleave/reports/render/findings"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/txnproto/history"
 )
@@ -61,17 +59,17 @@ func testOutcomes(t *testing.T) {
 	}{
 		runoutcome.NoProgress:     {func(r *reports.Result) { r.Verdict = reports.VerdictLivelocked }, "livelock", "unstable<1"},
 		runoutcome.ShutOut:        {shutsOut, "shut out:", "starved<1%"},
-		runoutcome.GrowingBacklog: {caveatExamples[caveat.Unstable].flaw, "does not sustain", "unstable<1"},
-		runoutcome.FailedCheck:    {caveatExamples[caveat.Failed].flaw, "failed", ""}, // the command fails without a condition
+		runoutcome.GrowingBacklog: {caveatExamples[finding.Unstable].flaw, "does not sustain", "unstable<1"},
+		runoutcome.FailedCheck:    {caveatExamples[finding.Failed].flaw, "failed", ""}, // the command fails without a condition
 		runoutcome.Collapse:       {endsIn(result.Collapsed), "collapse:", "unstable<1"},
 		runoutcome.OverCapacity:   {endsIn(result.Overloaded), "overloaded:", "overloaded<1"},
 		runoutcome.NoRecovery:     {endsIn(result.Draining), "no recovery:", "recovery_ns<1h"},
-		runoutcome.TooShort:       {caveatExamples[caveat.TooShort].flaw, "too short:", "unstable<1"},
+		runoutcome.TooShort:       {caveatExamples[finding.TooShort].flaw, "too short:", "unstable<1"},
 		runoutcome.MostlyLate:     {func(r *reports.Result) { r.Starvation = lateRequests(9000) }, "overloaded:", "starved<1%"},
-		runoutcome.LateClass:      {caveatExamples[caveat.Overloaded].flaw, "class long, 80% late", "starved_worst<1%"},
-		runoutcome.FailedRequests: {caveatExamples[caveat.Errors].flaw, "failed requests:", "p99<1h"},
+		runoutcome.LateClass:      {caveatExamples[finding.Overloaded].flaw, "class long, 80% late", "starved_worst<1%"},
+		runoutcome.FailedRequests: {caveatExamples[finding.Errors].flaw, "failed requests:", "p99<1h"},
 		runoutcome.Trend:          {transient, "not in steady state", "unsteady<1"},
-		runoutcome.ShortWindow:    {caveatExamples[caveat.ShortWindow].flaw, "short window:", ""}, // no metric claims the opposite
+		runoutcome.ShortWindow:    {caveatExamples[finding.ShortWindow].flaw, "short window:", ""}, // no metric claims the opposite
 	}
 	for k, name := range runoutcome.All.Symptoms() {
 		t.Run(name, func(t *testing.T) {
@@ -102,28 +100,35 @@ func resultFile(t *testing.T, text string) (file result.File) {
 
 const noteMarker = "ords of this note"
 
+// noteKinds returns the kinds of the notes on runs, or else of those on a whole comparison, which have no category.
+func noteKinds(onRuns bool) []note.Kind {
+	return slices.DeleteFunc(finding.Kinds(), func(k note.Kind) bool {
+		return !finding.HasNotes(k) || (finding.Note(k, note.Args{}).Category != "") != onRuns
+	})
+}
+
 func testNotes(t *testing.T) {
-	for k, kind := range note.Kinds() {
-		n, words := kind.Note(), noteMarker
+	for k, kind := range noteKinds(true) {
+		n := finding.Note(kind, note.Args{})
 		n.Text = "w" + noteMarker
-		outputs := outputsOfRuns(kind == note.DesignDeparture)
+		outputs := outputsOfRuns(kind == finding.DesignDeparture)
 		switch {
-		case caveattext.Restates(nil, kind): // testCaveats has these
+		case finding.Collect(nil, []note.Note{n}, finding.Context{})[0].Severity == finding.Detail, kind == finding.OwnHotSets: // testCaveats has these
 			continue
-		case kind == note.LibraryRuns: // it never changes an answer
+		case kind == finding.LibraryRuns: // it never changes an answer
 			outputs = outputsOfRuns(true)[1:]
-		case kind == note.FreeTimestamps, kind == note.ImmediateWrites, kind == note.CoordinatorLog: // these need a rival
-			words, outputs = "bias: ", outputsOfRuns(true)
+		case kind == finding.UnevenDefault: // it needs a rival
+			outputs = outputsOfRuns(true)
 		}
 		t.Run(string(kind), func(t *testing.T) {
-			wantAdded(t, outputs, k, caveatExample{flaw: func(r *reports.Result) { r.AddNotes(n) }}, words)
+			wantAdded(t, outputs, k, caveatExample{flaw: func(r *reports.Result) { r.AddNotes(n) }}, noteMarker)
 		})
 	}
 }
 
 func testOtherFindings(t *testing.T) {
 	const tiny = "--replication quorum --keys 50 --ops 2 --distribution uniform --requests 300 "
-	edited := map[string]struct {
+	edited := map[note.Kind]struct {
 		flaw    func(*reports.Result)
 		words   string
 		ranking bool
@@ -133,7 +138,7 @@ func testOtherFindings(t *testing.T) {
 		"no-isolation":         {func(r *reports.Result) { r.Isolation.Promised = history.NoLevel.String() }, "guarantees no isolation", true},
 		"undefined-starvation": {func(r *reports.Result) { r.Starvation = lateRequests(0) }, "by different rules", true},
 	}
-	simulated := map[string]string{
+	simulated := map[note.Kind]string{
 		"no-interval":        tiny + "--protocol 2pl,occ --metric p50",
 		"latency-bound":      "--replication quorum --protocol 2pl,occ --distribution uniform --clients 4 --requests 300",
 		"no-effect":          tiny + "--protocol occ --max-attempts 3 --backoff-max 1s,5s",
@@ -146,8 +151,8 @@ func testOtherFindings(t *testing.T) {
 			saved(t, "add.sql", "begin;\nselect n from t where id = 1 \\gset\nupdate t set n = :n + 1 where id = 1;\ncommit;\n"),
 		"incomplete": tiny + "--protocol 2pl,occ,to,si --part 1/2",
 	}
-	for k, kind := range findings.Kinds {
-		t.Run(kind, func(t *testing.T) {
+	for k, kind := range append(noteKinds(false), finding.IsolationCheck, finding.AllowedAnomaly) {
+		t.Run(string(kind), func(t *testing.T) {
 			if c, ok := edited[kind]; ok {
 				wantAdded(t, outputsOfRuns(c.ranking), k, caveatExample{flaw: c.flaw}, c.words)
 				return
@@ -188,7 +193,7 @@ func TestSweepOfIdenticalRunsSaysSo(t *testing.T) {
 
 // A critical finding precedes the values in every output.
 func testHeadlines(t *testing.T) {
-	e := caveatExamples[caveat.NoFault]
+	e := caveatExamples[finding.NoFault]
 	before := map[string]string{
 		"run --format answer": "95% CI", "run --format table": "Summary", "run --html": `<div class="tables">`, "run --figures": "Simulated with",
 		"run --until": "Highest load", "tune": "tuned change", "sensitivity": "against the next", "webexperiment": `"Facts"`,
@@ -205,21 +210,21 @@ func testHeadlines(t *testing.T) {
 	}
 }
 
-func TestFlatteredRankingIsCritical(t *testing.T) {
+func TestBiasedRankingIsCritical(t *testing.T) {
 	for _, c := range []struct {
-		kind        caveat.Kind
+		kind        note.Kind
 		flags, want string
 	}{
-		{caveat.GivenUp, "", "warning"},
-		{caveat.GivenUp, "--metric p99", "critical"},
-		{caveat.Overloaded, "", "warning"},
-		{caveat.Overloaded, "--metric starved", "critical"},
-		{caveat.Unstable, "", "critical"},
+		{finding.GivenUp, "", "warning"},
+		{finding.GivenUp, "--metric p99", "critical"},
+		{finding.Overloaded, "", "warning"},
+		{finding.Overloaded, "--metric starved", "critical"},
+		{finding.Unstable, "", "critical"},
 	} {
 		e := caveatExamples[c.kind]
 		e.both = true
 		stored, _ := e.run("run --format json " + c.flags)
-		if f := resultFile(t, stored).Findings[0]; f.Kind != string(c.kind) || f.Severity != c.want {
+		if f := resultFile(t, stored).Findings[0]; f.Kind != c.kind || f.Severity != c.want {
 			t.Errorf("%v: the first finding is %+v", c, f)
 		}
 	}

@@ -9,9 +9,10 @@ import (
 
 	"interleave/experiments/measure"
 	"interleave/experiments/outfiles"
-	"interleave/internal/base/note"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
@@ -50,7 +51,7 @@ func storedMeasurementOf(t *testing.T, twoRuns string, finished int, fsync strin
 		measured.Measured, measured.Throughput = &result.Measurement{System: "servers"}, 50
 		measured.Command, measured.Digest = m.Commands[i], "m"+predicted.Digest
 		measured.Notes, measured.NoteDetails = nil, nil
-		measured.AddNotes(note.OtherPrograms.Note())
+		measured.AddNotes(finding.Note(finding.OtherPrograms, note.Args{}))
 		must(m.Add(i, "fit", predicted, &measured))
 	}
 	files, err := outfiles.Measurement{Request: request, Calibrated: s, Results: m.Results()}.Files()

@@ -5,11 +5,12 @@ import (
 	"testing"
 
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 func TestTuneNamesABetterValueThatShortRunsRejected(t *testing.T) {
-	for kind, named := range map[caveat.Kind]bool{caveat.TooShort: true, caveat.Unstable: false} {
+	for kind, named := range map[note.Kind]bool{finding.TooShort: true, finding.Unstable: false} {
 		e := caveatExample{flaw: func(r *reports.Result) {
 			if r.Settings().MPL == 8 {
 				r.Throughput *= 2

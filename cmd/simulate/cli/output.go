@@ -12,13 +12,13 @@ import (
 	"interleave/experiments/htmlreport"
 	"interleave/experiments/search"
 	"interleave/internal/base/input"
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/export"
 	"interleave/reports/render/figures"
 	"interleave/reports/render/findings"
@@ -210,7 +210,7 @@ func (o *output) writeAnnotatedJSON(w io.Writer, results []*reports.Result) erro
 // noteFindings prints the findings on standard error, for a format that has no place for them.
 func (o *output) noteFindings(results []*reports.Result) {
 	c := rank.Compare(o.metrics.rank.value(), result.Printable(results))
-	for _, text := range slices.Concat(findings.Writer{}.Of(c).Lines(note.SeverityInfo)) {
+	for _, text := range slices.Concat(findings.Writer{}.Of(c).Lines(finding.Info)) {
 		o.env.note(prose.Breakable(strings.TrimPrefix(text, "note: ")))
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"reflect"
 
 	"interleave/reports/analysis/calreport"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/sensreport"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
 )
 
 // experimentFieldReference writes the JSON fields of tune, sensitivity and calibrate.
@@ -21,8 +21,8 @@ func (s source) experimentFieldReference(w io.Writer) {
 	}
 	o.headings[reflect.TypeFor[stats.Interval]()] = "Confidence interval" // The page itself has this section.
 
-	o.headings[reflect.TypeFor[caveat.Caveat]()] = "Caveat"
-	o.write(w, reflect.TypeFor[caveat.Caveat](), "## Caveat", "caveat: ")
+	o.headings[reflect.TypeFor[finding.Caveat]()] = "Caveat"
+	o.write(w, reflect.TypeFor[finding.Caveat](), "## Caveat", "caveat: ")
 	o.write(w, reflect.TypeFor[tunereport.Report](), "## `tune`", "tune: ")
 	o.write(w, reflect.TypeFor[sensreport.Report](), "## `sensitivity`", "sensitivity: ")
 	for _, typ := range shared {

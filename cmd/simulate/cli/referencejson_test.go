@@ -12,9 +12,10 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/render/export"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -140,6 +141,9 @@ func (s source) enumeration(typ reflect.Type) (text string) {
 	if typ == reflect.TypeFor[result.Verdict]() {
 		return " See [Verdicts](checks.md#verdicts)."
 	}
+	if typ == reflect.TypeFor[note.Kind]() {
+		return " See [Kinds of finding](result-json.md#kinds-of-finding)."
+	}
 	if typ.Kind() != reflect.String || typ.PkgPath() == "" {
 		return ""
 	}
@@ -190,14 +194,25 @@ var (
 
 func (s source) noteReference(w io.Writer) {
 	remarks := map[string]string{}
-	for _, d := range s.named("internal/base/note/*.go", `[A-Z]\w+`) {
+	for _, d := range s.named("reports/finding/table.go", `[A-Z]\w+`) {
 		if predicate, ok := strings.CutPrefix(d.doc, d.name+" "); ok && d.owner == "" {
 			remarks[stringValue(d.value)] = sentence("It " + predicate)
 		}
 	}
 	var rows [][]string
-	for _, kind := range note.Kinds() {
-		n := kind.With(sampleArgs)
+	for _, kind := range finding.Kinds() {
+		var n note.Note
+		var forms []string
+		if finding.HasCaveats(kind) {
+			forms = append(forms, "caveat")
+		}
+		if finding.HasNotes(kind) {
+			n = finding.Note(kind, sampleArgs)
+			forms = append(forms, "note")
+		}
+		if n.Category == "" { // Only the notes on runs are stored with their arguments.
+			n.Text = ""
+		}
 		var arguments []string
 		for _, match := range argumentIn.FindAllStringSubmatch(n.Text, -1) {
 			name := argumentIn.SubexpNames()[1+slices.Index(match[1:], match[0])]
@@ -205,10 +220,10 @@ func (s source) noteReference(w io.Writer) {
 				arguments = append(arguments, name)
 			}
 		}
-		rows = append(rows, []string{markdownCode(string(kind)), string(n.Category), codeList(arguments), remarks[string(kind)]})
+		rows = append(rows, []string{markdownCode(string(kind)), strings.Join(forms, ", "), string(n.Category), codeList(arguments), remarks[string(kind)]})
 	}
 	slices.SortFunc(rows, slices.Compare)
-	table(w, "Kind, Category, Arguments, Remark", rows)
+	table(w, "Kind, Form, Category, Arguments, Remark", rows)
 }
 
 func (s source) columnReference(w io.Writer) {

@@ -7,17 +7,16 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // Every output must give runs the state that package steady gives them, and no worse one. The sample has half of the outputs,
 // because testCaveats passes a finding through each.
 func TestStatesReachEveryOutput(t *testing.T) {
-	states := []caveat.Kind{caveat.ShortWindow, caveat.Unsteady, caveat.TooShort, caveat.Unstable}
+	states := []note.Kind{finding.ShortWindow, finding.Unsteady, finding.TooShort, finding.Unstable}
 	outputs := append(caveatOutputs(), caveatOutput{name: "load curves", render: written("run --clients 4,8,16 --charts load-curve --figures", "captions*.txt")})
 	for i, o := range outputs {
 		t.Run(o.name, func(t *testing.T) {
@@ -30,11 +29,11 @@ func TestStatesReachEveryOutput(t *testing.T) {
 				adds := func(mark string) bool {
 					return strings.Count(strings.ToLower(oneLine(text)), mark) > strings.Count(strings.ToLower(oneLine(control)), mark)
 				}
-				if !adds(cmp.Or(o.own[state], caveattext.Mark(state))) {
+				if !adds(cmp.Or(o.own[state], finding.Mark(state))) {
 					t.Errorf("the state %s is missing from:\n%.2500s", state, text)
 				}
 				// The metric unstable of CSV and JSON also covers a run that is too short.
-				if state != caveat.Unstable && !strings.Contains(o.name, "csv") && !strings.Contains(o.name, "json") && adds(caveattext.Mark(caveat.Unstable)) {
+				if state != finding.Unstable && !strings.Contains(o.name, "csv") && !strings.Contains(o.name, "json") && adds(finding.Mark(finding.Unstable)) {
 					t.Errorf("the state %s is called unstable in:\n%.2500s", state, text)
 				}
 			}
@@ -47,7 +46,7 @@ func TestSummaryHasTheStateOfAllSeeds(t *testing.T) {
 	for shortSeeds, advised := range map[int]bool{2: false, 3: true} {
 		e := caveatExample{flaw: func(r *reports.Result) {
 			if int(r.Settings().Seed) <= shortSeeds {
-				r.AddNotes(note.WarmupTooShort.With(note.Args{Changes: note.Changes{}.Set("extend", "both")}))
+				r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Changes: note.Changes{}.Set("extend", "both")}))
 			}
 		}}
 		summary, _ := e.run("run --seed 1..5")

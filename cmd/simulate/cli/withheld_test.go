@@ -8,9 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
@@ -62,7 +63,7 @@ func withNote(kind note.Kind) pool.Engine {
 	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		res, err := shared(ctx, r, o)
 		if err == nil {
-			res.AddNotes(kind.Note())
+			res.AddNotes(finding.Note(kind, note.Args{}))
 		}
 		return res, err
 	}
@@ -108,9 +109,9 @@ func checkAnswersAreWithheld(t *testing.T, rounds int, selected func(positiveAns
 	random := rand.New(rand.NewPCG(1, 0))
 	for range rounds {
 		for _, a := range positiveAnswers {
-			defects := []note.Kind{note.FaultWithoutEffect, note.NothingCommitted}
+			defects := []note.Kind{finding.NoFault, finding.NothingCommitted}
 			if defects = defects[random.IntN(len(defects)):][:1]; a.ofLatency {
-				defects = append(defects, note.WindowTooShort)
+				defects = append(defects, finding.ShortWindow)
 			}
 			seed, answer := 1+random.IntN(1000), regexp.MustCompile(a.words)
 			if !selected(a) {
@@ -136,7 +137,7 @@ func checkAnswersAreWithheld(t *testing.T, rounds int, selected func(positiveAns
 func TestInvalidRunsRuleOutNoRegression(t *testing.T) {
 	line := strings.Fields("run" + rivals + "--format json")
 	sound, _, _ := command(shared, "", line...)
-	invalid, _, _ := command(withNote(note.FaultWithoutEffect), "", line...)
+	invalid, _, _ := command(withNote(finding.NoFault), "", line...)
 	for stored, want := range map[string]int{sound: exitOK, invalid: exitInconclusive} { // order: independent cases
 		file := saved(t, "stored.json", stored)
 		wantOutput(t, "compare "+file+" "+file, want)

@@ -5,7 +5,8 @@ package extended_test
 import (
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 func TestUsedTimestampsArePaidFor(t *testing.T) {
@@ -42,7 +43,7 @@ func TestOmittedReadsAreNoted(t *testing.T) {
 		read  string
 		noted bool
 	}{{omitted, "0.95", true}, {omitted, "0.1", false}, {declared, "0.95", false}} {
-		if _, noted := note.Find(c.p.results(run + " --read " + c.read)[0].NoteDetails, note.UndeclaredReads); noted != c.noted {
+		if _, noted := note.Find(c.p.results(run + " --read " + c.read)[0].NoteDetails, finding.UndeclaredReads); noted != c.noted {
 			t.Errorf("read %s: noted is %v, want %v", c.read, noted, c.noted)
 		}
 	}

@@ -8,9 +8,10 @@ import (
 	"time"
 
 	"interleave/experiments/realcluster/transport"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/checklist"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 	"interleave/txnproto/audit"
 	"interleave/txnproto/engine/client"
@@ -98,7 +99,7 @@ func (l *Load) Result(final FinalState) (*result.Result, error) {
 		}
 	}
 	if n := c.ledger.Unverified(); n > 0 {
-		r.AddNotes(note.UnverifiedReads.With(note.Args{Count: uint64(n)}))
+		r.AddNotes(finding.Note(finding.UnverifiedReads, note.Args{Count: uint64(n)}))
 	}
 	if replicas := l.db.Plan.Replicas; len(replicas[0]) > 1 {
 		r.Checks = append(r.Checks, checklist.Outcome(result.ReplicasCheck, result.VerdictReplicasDiffer, final.difference(replicas, c.keyName)))

@@ -6,8 +6,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-
-	"interleave/internal/base/note"
 )
 
 // Module is the path of the module that has the built-in parts.
@@ -24,10 +22,8 @@ type Extension struct {
 	Replaces bool   // a built-in has the same name
 }
 
-// Note tells the user that the extension replaces a built-in.
-func (e Extension) Note() note.Note {
-	return note.ReplacesBuiltIn.With(note.Args{Subject: fmt.Sprint(e.Kind, " ", e.Name), Detail: e.Package})
-}
+// Title names the extension, as in "protocol 2pl".
+func (e Extension) Title() string { return fmt.Sprint(e.Kind, " ", e.Name) }
 
 // extensions has those of all registries, in order of kind and name.
 var extensions []Extension

@@ -6,9 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -49,9 +50,11 @@ func classes(short uint64, long result.Class) option {
 	}
 }
 
-func noted(kind note.Kind) option { return func(r *result.Result) { r.AddNotes(kind.Note()) } }
+func noted(kind note.Kind) option {
+	return func(r *result.Result) { r.AddNotes(finding.Note(kind, note.Args{})) }
+}
 
-func want(t *testing.T, text string, caveats List) {
+func want(t *testing.T, text string, caveats finding.Caveats) {
 	t.Helper()
 	var got []string
 	for _, c := range caveats {
@@ -76,7 +79,7 @@ func TestOtherWork(t *testing.T) {
 	check("given-up 0.2", func(r *result.Result) { r.TurnedAway = 250 }, unchanged)
 	check("", func(r *result.Result) { r.RolledBack = 250 }, unchanged)
 	longer := func(r *result.Result) { r.Committed, r.RolledBack = 1500, 500 }
-	want(t, "rolled-back 0.25 --requests 2000", Against(closed(longer, noted(note.WorkloadDrifts)), closed()))
+	want(t, "rolled-back 0.25 --requests 2000", Against(closed(longer, noted(finding.WorkloadDrifts)), closed()))
 	check("rolled-back 1", outcomes(0, 1000), unchanged)
 }
 
@@ -193,7 +196,7 @@ func TestClientLimit(t *testing.T) {
 	want(t, "client-limit 0.5 --clients 100", Of(side(open, restarts, completes(499))))
 	want(t, "", Of(closed(waits(500, 0))))
 	want(t, "", Of(side(open+`,"mpl":4`, waits(500, 0))))
-	want(t, "", Of(side(open, waits(500, 0), noted(note.CPUSaturated))))
+	want(t, "", Of(side(open, waits(500, 0), noted(finding.CPUSaturated))))
 	want(t, "", Of(side(open, waits(500, 0), func(r *result.Result) { fake.AddFault(r, result.Availability{RecoveryNS: new(int64)}) })))
 	// At 1,000 arrivals a second, a service time of 100 ms keeps 100 clients busy.
 	want(t, "client-limit zone:far 0.5 --clients 1000", Of(side(open, func(r *result.Result) {
@@ -207,8 +210,8 @@ func TestState(t *testing.T) {
 	want(t, "unstable 0", Of(overSeeds(unchanged, verdict(result.VerdictLivelocked))))
 	want(t, "too-short 0", Of(closed(func(r *result.Result) { r.Evidence().Backlog.Grows, r.OldestNS = true, r.WindowNS })))
 	want(t, "unsteady 0", Of(closed(func(r *result.Result) { fake.Unsteady(r) })))
-	want(t, "short-window 0", Of(overSeeds(noted(note.WindowTooShort), unchanged)))
-	want(t, "", Of(overSeeds(noted(note.WindowTooShort), unchanged, unchanged)))
+	want(t, "short-window 0", Of(overSeeds(noted(finding.ShortWindow), unchanged)))
+	want(t, "", Of(overSeeds(noted(finding.ShortWindow), unchanged, unchanged)))
 }
 
 func TestASymptomCountsItsSeeds(t *testing.T) {
@@ -225,13 +228,13 @@ func TestASymptomCountsItsSeeds(t *testing.T) {
 		t.Errorf("two overloaded seeds: %+v", got)
 	}
 	unstable := func(r *result.Result) { r.Evidence().Backlog.Grows = true }
-	if got := Of(overSeeds(unchanged, unstable)); len(got) != 1 || got[0].Kind != Unstable || got[0].Affected != 1 {
+	if got := Of(overSeeds(unchanged, unstable)); len(got) != 1 || got[0].Kind != finding.Unstable || got[0].Affected != 1 {
 		t.Errorf("one unstable seed: %+v", got)
 	}
 }
 
 func TestPeaks(t *testing.T) {
-	of := func(p result.Peak) List { return Of(closed(func(r *result.Result) { r.Peak = &p })) }
+	of := func(p result.Peak) finding.Caveats { return Of(closed(func(r *result.Result) { r.Peak = &p })) }
 	want(t, "", of(result.Peak{Shape: result.PeakBounded, SubjectTo: "throughput > 99 and long.p99 > 1s"}))
 	want(t, "missed-condition 100", of(result.Peak{Shape: result.PeakBounded, SubjectTo: "throughput > 101"}))
 	want(t, "undefined 0", of(result.Peak{Shape: result.PeakBounded, SubjectTo: "p95 < 1s"}))
@@ -240,7 +243,7 @@ func TestPeaks(t *testing.T) {
 }
 
 func TestTheWorstCaseOfEachKindComesFirst(t *testing.T) {
-	all := List{{Kind: GivenUp, Value: 0.9}, {Kind: GivenUp, Rival: "b", Value: 0.2}, {Kind: ClientLimit}, {Kind: GivenUp, Rival: "b", Value: 0.4}}.ByKind([]Kind{ClientLimit, GivenUp})
+	all := finding.Caveats{{Kind: finding.GivenUp, Value: 0.9}, {Kind: finding.GivenUp, Rival: "b", Value: 0.2}, {Kind: finding.ClientLimit}, {Kind: finding.GivenUp, Rival: "b", Value: 0.4}}.ByKind()
 	want(t, "client-limit 0", all[0])
 	want(t, "given-up 0.4; given-up 0.2; given-up 0.9", all[1])
 }

@@ -5,20 +5,18 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
-
-// Contended is the Detail of a ClientLimit that more clients may not remove, because they would conflict more.
-const Contended = "contended"
 
 // clientLimit finds out whether the arrivals of an open loop wait for one of a given number of clients, in all zones or in
 // some. That does not count if something else holds the clients up: an outage, an admission limit, a saturated resource, or conflicts that
 // keep the protocol from sustaining the load.
-func (s Side) clientLimit() List {
+func (s Side) clientLimit() finding.Caveats {
 	first := s.Runs[0]
 	rate, clients, mpl := first.Settings().Rate, first.Settings().Clients, first.Settings().MPL
 	for i := range first.Phases { // The clients must suffice for the busiest phase.
@@ -32,19 +30,18 @@ func (s Side) clientLimit() List {
 	for _, zone := range first.ZoneClasses() {
 		groups = append(groups, zone.Name)
 	}
-	worst, longest, everywhere := Caveat{}, 0.0, true
+	worst, longest, everywhere := finding.Caveat{}, 0.0, true
 	for _, group := range groups {
 		waited, service := s.admissionWait(group)
 		if waited < runset.NoticeableWait {
 			everywhere = false
 		} else if service >= longest {
-			worst, longest = Caveat{Kind: ClientLimit, Group: group, Value: waited, Clients: clients}, service
+			worst, longest = finding.Caveat{Kind: finding.ClientLimit, Group: group, Value: waited, Clients: clients}, service
 		}
 	}
 	if worst.Kind == "" {
 		return nil
 	}
-	worst.Critical = !first.Settings().WasGiven("clients") // A number that the user chose is part of the system.
 	if everywhere {
 		worst.Group = ""
 		worst.Value, _ = s.admissionWait("")
@@ -53,11 +50,11 @@ func (s Side) clientLimit() List {
 	case more > 0:
 		worst.Advice = note.Changes{}.Set("clients", strconv.Itoa(more))
 	case steady.Of(s.Runs...).Sustained():
-		worst.Detail = Contended
+		worst.Detail = finding.Contended
 	default:
 		return nil
 	}
-	return List{worst}
+	return finding.Caveats{worst}
 }
 
 // helpfulClients returns a number of clients that would shorten the wait for one, or 0 if conflicts are the limit. The
@@ -76,13 +73,13 @@ func (s Side) helpfulClients(busy float64) int {
 		blocked += (runset.ConflictShare(r) - restarts) / service / n
 		completed += steady.CompletionRate(r) / n
 	}
-	if conflicts >= runset.Contended {
+	if conflicts >= result.Contended {
 		return 0
 	}
 	given := s.Runs[0].Settings()
 	// Lock waits grow with up to the square of the requests in progress, and then thrash. If the arrivals need more
 	// growth than that allows, only a bounded number of clients helps.
-	if room := math.Sqrt(runset.Contended / blocked); blocked > 0 && given.Rate > room*completed {
+	if room := math.Sqrt(result.Contended / blocked); blocked > 0 && given.Rate > room*completed {
 		if room < leastGain {
 			return 0
 		}

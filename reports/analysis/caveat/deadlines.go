@@ -7,6 +7,7 @@ import (
 	"interleave/reports/analysis/percentile"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -16,7 +17,7 @@ func lostBeforeDeadline(_ *result.Result, k *result.Class) (part, whole uint64) 
 }
 
 // longerDeadline finds out whether s owes a lead in m to commits that would have missed the deadlines of its rival.
-func (s Side) longerDeadline(m metric.Metric, rival Side) List {
+func (s Side) longerDeadline(m metric.Metric, rival Side) finding.Caveats {
 	own, _ := metric.Mean(m, s.Runs)
 	other, _ := metric.Mean(m, rival.Runs)
 	lead := other - own
@@ -38,7 +39,7 @@ func (s Side) longerDeadline(m metric.Metric, rival Side) List {
 	if lead <= 0 || spared <= max(lead-runset.MaxExtraLoss, runset.MaxExtraLoss) {
 		return nil
 	}
-	return List{{Kind: LongerDeadline, Side: s.Name, Rival: rival.Name, Group: group, Value: spared}}
+	return finding.Caveats{{Kind: finding.LongerDeadline, Side: s.Name, Rival: rival.Name, Group: group, Value: spared}}
 }
 
 // deadlineOf returns a time that no request reaches if the class is absent or has no deadline.

@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // minLatchWait is the total wait for latches, as a share of the window, from which it can explain a lead. Waits cannot
@@ -13,7 +14,7 @@ const minLatchWait = 0.01
 
 // OfLatches returns a caveat if a side behind the leader waits for latches, and takes them in steps where the leader
 // does not.
-func OfLatches(leader Side, behind []Side) List {
+func OfLatches(leader Side, behind []Side) finding.Caveats {
 	own := leader.Runs[0]
 	for _, rival := range behind {
 		r := rival.Runs[0]
@@ -25,7 +26,7 @@ func OfLatches(leader Side, behind []Side) List {
 			return slices.Contains(own.Resources.LatchedSteps, step)
 		})
 		if len(saved) > 0 {
-			return List{{Kind: FewerLatches, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(saved, ","), Advice: note.Changes{}.Set("latch", "0s")}}
+			return finding.Caveats{{Kind: finding.FewerLatches, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(saved, ","), Advice: note.Changes{}.Set("latch", "0s")}}
 		}
 	}
 	return nil

@@ -3,15 +3,15 @@ package caveat
 import (
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
-	"interleave/reports/result"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // phaseBacklog returns a caveat for the largest backlog that a phase leaves behind on at least half of the seeds.
-func (s Side) phaseBacklog() (worst List) {
+func (s Side) phaseBacklog() (worst finding.Caveats) {
 	for i := range s.Runs[0].Phases {
-		c := Caveat{Kind: PhaseBacklog, Group: metric.PhasePrefix + s.Runs[0].Phases[i].Name, Drained: true}
+		c := finding.Caveat{Kind: finding.PhaseBacklog, Group: metric.PhasePrefix + s.Runs[0].Phases[i].Name, Drained: true}
 		for _, r := range s.Runs {
 			if b := r.Phases[i].Backlog; b != nil {
 				c.Affected++
@@ -29,21 +29,10 @@ func (s Side) phaseBacklog() (worst List) {
 			c.Affected, c.Seeds = 0, 0
 		}
 		if worst == nil || c.Value > worst[0].Value {
-			worst = List{c}
+			worst = finding.Caveats{c}
 		}
 	}
 	return worst
-}
-
-// phaseChange returns a caveat if runs that did not recover from their faults have ended in another phase than the one that
-// they are compared with.
-func (s Side) phaseChange() List {
-	for _, r := range s.Runs {
-		if verdict := r.RecoveryVerdict(); r.ChangesOverTime() && verdict != "" && verdict != result.Recovered && verdict != result.NoBaseline {
-			return List{{Kind: PhaseChange}}
-		}
-	}
-	return nil
 }
 
 // conflictsWithPhases reports whether a run with phases would refuse some advice.
@@ -51,14 +40,4 @@ func conflictsWithPhases(advice note.Changes) bool {
 	return slices.ContainsFunc(advice, func(c note.Change) bool {
 		return slices.Contains([]string{"duration", "requests", "precision", "extend", "dedicated-clients"}, c.Setting) && c.Value != ""
 	})
-}
-
-// ownHotSets returns a caveat if each client of a closed loop moved its own hot set.
-func (s Side) ownHotSets() List {
-	r := s.Runs[0]
-	moves := r.Settings().Distribution == "moving-hotspot" || slices.ContainsFunc(r.Phases, func(p result.Phase) bool { return p.Settings["distribution"] == "moving-hotspot" })
-	if !moves || !r.Deviations().OwnHotSets || r.Settings().Rate > 0 || r.Settings().Clients == 1 {
-		return nil
-	}
-	return List{{Kind: OwnHotSets}}
 }

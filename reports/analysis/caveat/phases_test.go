@@ -3,6 +3,7 @@ package caveat
 import (
 	"testing"
 
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -11,13 +12,13 @@ func TestBacklogOfAPhase(t *testing.T) {
 	drained, lasting := &result.PhaseBacklog{After: 100, LastsNS: 1e9, Drained: true}, &result.PhaseBacklog{After: 300, LastsNS: 3e9}
 	for name, c := range map[string]struct {
 		seeds []*result.PhaseBacklog
-		want  *Caveat
+		want  *finding.Caveat
 	}{
 		"none":                       {[]*result.PhaseBacklog{nil, nil}, nil},
 		"drained on a minority":      {[]*result.PhaseBacklog{drained, nil, nil}, nil},
-		"never drained on one seed":  {[]*result.PhaseBacklog{lasting, nil, nil}, &Caveat{Value: 300, LastsNS: 3e9, Affected: 1, Seeds: 3}},
-		"the mean of all seeds":      {[]*result.PhaseBacklog{drained, lasting}, &Caveat{Value: 200, LastsNS: 2e9}},
-		"drained on half of the two": {[]*result.PhaseBacklog{drained, nil}, &Caveat{Value: 100, LastsNS: 1e9, Drained: true, Affected: 1, Seeds: 2}},
+		"never drained on one seed":  {[]*result.PhaseBacklog{lasting, nil, nil}, &finding.Caveat{Value: 300, LastsNS: 3e9, Affected: 1, Seeds: 3}},
+		"the mean of all seeds":      {[]*result.PhaseBacklog{drained, lasting}, &finding.Caveat{Value: 200, LastsNS: 2e9}},
+		"drained on half of the two": {[]*result.PhaseBacklog{drained, nil}, &finding.Caveat{Value: 100, LastsNS: 1e9, Drained: true, Affected: 1, Seeds: 2}},
 	} {
 		var s Side
 		for i, b := range c.seeds {
@@ -49,7 +50,7 @@ func TestOwnHotSets(t *testing.T) {
 		{"0.10.0", moving + `"clients":48,"rate":100`, false},
 		{"0.10.0", `"distribution":"hotspot","clients":48`, false},
 	} {
-		if got := side(c.settings, func(r *result.Result) { fake.StoreAs(r, c.version) }).ownHotSets().Has(OwnHotSets); got != c.want {
+		if got := Of(side(c.settings, func(r *result.Result) { fake.StoreAs(r, c.version) })).Has(finding.OwnHotSets); got != c.want {
 			t.Errorf("%s, %s: %t", c.version, c.settings, got)
 		}
 	}

@@ -1,17 +1,18 @@
 package caveat
 
 import (
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // OfPolicies returns a caveat if a policy of the leader has an advantage that a side behind it lacks.
-func OfPolicies(leader Side, behind []Side) List {
+func OfPolicies(leader Side, behind []Side) finding.Caveats {
 	for _, rival := range behind {
-		if name := leader.policyNoted(note.KeyHints); name != "" && rival.policyNoted(note.KeyHints) == "" {
-			return List{{Kind: KeyHints, Side: leader.Name, Rival: rival.Name, Detail: name}}
+		if name := leader.policyNoted(finding.KeyHints); name != "" && rival.policyNoted(finding.KeyHints) == "" {
+			return finding.Caveats{{Kind: finding.KeyHints, Side: leader.Name, Rival: rival.Name, Detail: name}}
 		}
-		if name := leader.policyNoted(note.FreeDecisions); name != "" && rival.policyNoted(note.FreeDecisions, note.KeyHints) == "" {
-			return List{{Kind: FreeDecisions, Side: leader.Name, Rival: rival.Name, Detail: name}}
+		if name := leader.policyNoted(finding.FreeDecisions); name != "" && rival.policyNoted(finding.FreeDecisions, finding.KeyHints) == "" {
+			return finding.Caveats{{Kind: finding.FreeDecisions, Side: leader.Name, Rival: rival.Name, Detail: name}}
 		}
 	}
 	return nil

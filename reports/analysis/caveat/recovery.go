@@ -4,51 +4,43 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
-// Ending is how some runs ended after their faults.
-type Ending struct {
-	Verdict result.Recovery     `json:"verdict"`            // the verdict on the runs
-	Reason  result.LossReason   `json:"reason,omitempty"`   // why service stayed worse, if all runs have the same reason
-	Loss    *result.LastingLoss `json:"loss,omitempty"`     // the mean throughputs, if all are closed loops with a lasting loss
-	KeepsUp bool                `json:"keeps_up,omitempty"` // true if the final backlog and throughput look normal
-}
-
 // ofRecovery has the kind for runs whose service stayed worse. It has the name of their outcome.
-var ofRecovery = map[result.Recovery]Kind{
-	result.Collapsed: Collapsed, result.Overloaded: Overloaded, result.Draining: NotRecovered, result.StillDegraded: NotRecovered,
-	result.Recovered: LastingLoss, result.NoBaseline: LastingLoss, "": NotRecovered,
+var ofRecovery = map[result.Recovery]note.Kind{
+	result.Collapsed: finding.Collapsed, result.Overloaded: finding.Overloaded, result.Draining: finding.NotRecovered, result.StillDegraded: finding.NotRecovered,
+	result.Recovered: finding.LastingLoss, result.NoBaseline: finding.LastingLoss, "": finding.NotRecovered,
 }
 
 // recovery returns the caveat of a side that did not fully recover from its faults, or whose runs cannot tell.
-func (s Side) recovery() List {
+func (s Side) recovery() finding.Caveats {
 	if runs := runset.Unrecovered(s.Runs); runs != nil {
-		return List{s.unrecovered(runs)}
+		return finding.Caveats{s.unrecovered(runs)}
 	}
-	var all List
+	var all finding.Caveats
 	if runs := slices.DeleteFunc(slices.Clone(s.Runs), func(r *result.Result) bool { return !runset.HasLastingLoss(r) }); len(runs) > 0 {
-		all = List{s.unrecovered(runs)}
+		all = finding.Caveats{s.unrecovered(runs)}
 	}
 	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.RecoveryVerdict() == result.NoBaseline }) {
-		all = append(all, Caveat{Kind: Undefined, Metric: result.RecoveryMetric.Name, Ending: Ending{Verdict: result.NoBaseline}})
+		all = append(all, finding.Caveat{Kind: finding.Undefined, Metric: result.RecoveryMetric.Name, Ending: finding.Ending{Verdict: result.NoBaseline}})
 	}
 	return all
 }
 
 // unrecovered returns the caveat about some runs of the side.
-func (s Side) unrecovered(runs []*result.Result) Caveat {
+func (s Side) unrecovered(runs []*result.Result) finding.Caveat {
 	first, b := runs[0], runset.MeanBacklog(runs)
-	end := Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(runs), Loss: meanLoss(runs)}
+	end := finding.Ending{Verdict: first.RecoveryVerdict(), Reason: commonReason(runs), Loss: meanLoss(runs)}
 	if first.ChangesOverTime() { // The cause that it has found may not be that of the loss.
 		end.Reason, end.Loss = "", nil
 	}
 	end.KeepsUp = b != nil && float64(b.Final) <= 2*b.Before+1 && b.Throughput >= float64(0.95*b.ArrivalRate)
-	c := Caveat{Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
-	c.Kind, c.Critical = ofRecovery[end.Verdict], end.Verdict == result.Overloaded
+	c := finding.Caveat{Kind: ofRecovery[end.Verdict], Value: float64(len(runs)) / float64(len(s.Runs)), Seeds: len(s.Runs), Backlog: b, Ending: end}
 	// Time may tell, unless a fault or its effect on the leaders remains.
 	lasts := end.Reason == result.LastingFault || end.Reason == result.DisplacedLeaders
 	undecided := end.Verdict == result.Draining || end.Verdict == result.StillDegraded && !lasts

@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/execmode"
 )
@@ -20,7 +21,7 @@ var sharable = []string{"logic", "commit", "log-writes", "leader-sync", "write-p
 // OfLead returns a caveat if the leader chose a setting itself that a side behind it lacks. The lead may then be that of
 // the setting, and not of the protocol. The advice makes all sides equal where their designs allow it, including those
 // that share the lead.
-func OfLead(leader Side, behind, all []Side) List {
+func OfLead(leader Side, behind, all []Side) finding.Caveats {
 	for _, rival := range behind {
 		advantages := slices.DeleteFunc(slices.Clone(sharable), func(setting string) bool {
 			return !leader.chose(setting) || !leader.gainsBy(setting, rival) || !rival.lacks(setting, leader, all)
@@ -42,7 +43,7 @@ func OfLead(leader Side, behind, all []Side) List {
 			}
 		}
 		if len(advantages) > 0 {
-			return List{{Kind: UnequalSettings, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(advantages, ","), Advice: advice}}
+			return finding.Caveats{{Kind: finding.UnequalSettings, Side: leader.Name, Rival: rival.Name, Detail: strings.Join(advantages, ","), Advice: advice}}
 		}
 	}
 	return nil

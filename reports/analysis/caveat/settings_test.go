@@ -3,9 +3,10 @@ package caveat
 import (
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestLeadsThatRestOnSettings(t *testing.T) {
@@ -23,7 +24,7 @@ func TestLeadsThatRestOnSettings(t *testing.T) {
 	calvin := protocol("calvin", result.NoCommitProtocol, "logic", "node", "log-writes", "async")
 	system := protocol("system", "", "log-writes", "async")
 	system.Runs[0].FixedSettings = map[string]string{"logic": "client"}
-	lead := func(sides ...Side) List { return OfLead(sides[0], sides[1:], sides) }
+	lead := func(sides ...Side) finding.Caveats { return OfLead(sides[0], sides[1:], sides) }
 
 	want(t, "unequal-settings 0 --logic node --commit coordinator-log", lead(aria, locking))
 	want(t, "unequal-settings 0 --logic node --commit coordinator-log --log-writes blocking", lead(aria, calvin, locking))
@@ -53,7 +54,7 @@ func TestLeadsThatRestOnLatches(t *testing.T) {
 		r.Resources = result.Resources{LatchedSteps: steps, LatchWaitNS: waitNS}
 		return Side{"a", []*result.Result{r}}
 	}
-	lead := func(sides ...Side) List { return OfLatches(sides[0], sides[1:]) }
+	lead := func(sides ...Side) finding.Caveats { return OfLatches(sides[0], sides[1:]) }
 	optimistic, locking := side("1µs", 10, "installs"), side("1µs", 10, "installs", "releases")
 
 	want(t, "fewer-latches 0 --latch 0s", lead(optimistic, optimistic, locking))
@@ -66,12 +67,12 @@ func TestLeadsThatRestOnPolicies(t *testing.T) {
 	side := func(kinds ...note.Kind) Side {
 		r := fake.Executed("a", 100, result.Execution{})
 		for _, k := range kinds {
-			r.AddNotes(k.With(note.Args{Subject: "mine"}))
+			r.AddNotes(finding.Note(k, note.Args{Subject: "mine"}))
 		}
 		return Side{"a", []*result.Result{r}}
 	}
-	lead := func(sides ...Side) List { return OfPolicies(sides[0], sides[1:]) }
-	hinted, own, builtin := side(note.KeyHints), side(note.FreeDecisions), side()
+	lead := func(sides ...Side) finding.Caveats { return OfPolicies(sides[0], sides[1:]) }
+	hinted, own, builtin := side(finding.KeyHints), side(finding.FreeDecisions), side()
 
 	want(t, "key-hints 0", lead(hinted, hinted, own))
 	want(t, "free-decisions 0", lead(own, builtin))

@@ -7,6 +7,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -21,11 +22,11 @@ const muchLonger = 2
 //
 // Both the mean wait of the victims and the tail of all requests must be longer. The mean alone also rises if the mildest
 // cases are cured, and the tail alone varies with the length of a run.
-func OfVictims(m metric.Metric, s, rival Side) List {
+func OfVictims(m metric.Metric, s, rival Side) finding.Caveats {
 	if !slices.Contains(countsVictims, m.Name) {
 		return nil
 	}
-	c := Caveat{Kind: TradeOff, Side: s.Name, Rival: rival.Name}
+	c := finding.Caveat{Kind: finding.TradeOff, Side: s.Name, Rival: rival.Name}
 	if m.OfWorstClass() && s.Runs[0].HasClasses() {
 		c.Group = runset.WorstClassIn(m, s.Runs)
 	} else if m.Class != metric.All {
@@ -42,7 +43,7 @@ func OfVictims(m metric.Metric, s, rival Side) List {
 	default:
 		return nil
 	}
-	return List{c}
+	return finding.Caveats{c}
 }
 
 // waits describes the slow requests of a group, in nanoseconds. An unfinished victim counts with its age.

@@ -7,13 +7,14 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tally"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Two sides did the same work unless a share of their requests differs by more than runset.MaxExtraLoss plus this many
@@ -106,7 +107,7 @@ func (x share) exceeds(y share, margin float64) bool {
 }
 
 // losses returns the classes that never commit, and those that lose many requests.
-func (s Side) losses() (all List) {
+func (s Side) losses() (all finding.Caveats) {
 	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }) {
 		return nil // the failure explains them
 	}
@@ -114,16 +115,15 @@ func (s Side) losses() (all List) {
 		keepsAborting := slices.ContainsFunc(s.Runs[0].NeverCommitted(), func(k result.Class) bool { return class == "" || k.Name == class })
 		x, errors := s.share(class, lost), s.share(class, endedByError).value()
 		if errors > 0 && errors+x.value() > outcome.MaxFailed {
-			first, _ := note.Find(s.Runs[0].NoteDetails, note.ScriptFailures)
-			all = append(all, Caveat{Kind: Errors, Group: class, Value: errors, Evidence: first, Critical: 2*errors > 1})
+			first, _ := note.Find(s.Runs[0].NoteDetails, finding.Errors)
+			all = append(all, finding.Caveat{Kind: finding.Errors, Group: class, Value: errors, Evidence: first})
 		}
 		switch {
 		case s.share(class, ofCommits).part == 0 && (keepsAborting || x.whole >= fewestRequests):
-			all = append(all, Caveat{Kind: MissingClass, Group: class, Detail: s.mainReason(class)})
+			all = append(all, finding.Caveat{Kind: finding.MissingClass, Group: class, Detail: s.mainReason(class)})
 		case x.value() > runset.MaxExtraLoss:
-			all = append(all, Caveat{
-				Kind: GivenUp, Group: class, Value: x.value(), Rejected: s.share(class, rejected).value(), Detail: s.mainReason(class),
-				Critical: class == "" && 2*x.part > x.whole && !result.HasDeadlines(s.Runs...),
+			all = append(all, finding.Caveat{
+				Kind: finding.GivenUp, Group: class, Value: x.value(), Rejected: s.share(class, rejected).value(), Detail: s.mainReason(class),
 			})
 		}
 	}
@@ -131,7 +131,7 @@ func (s Side) losses() (all List) {
 }
 
 // neverRan returns the classes of which some run drew no request, so that it measured another workload.
-func (s Side) neverRan() (all List) {
+func (s Side) neverRan() (all finding.Caveats) {
 	if slices.ContainsFunc(s.Runs, func(r *result.Result) bool { return r.Verdict.Failed() || r.Committed == 0 }) {
 		return nil // these runs have a more serious caveat
 	}
@@ -150,7 +150,7 @@ func (s Side) neverRan() (all List) {
 			}
 		}
 		if without > 0 {
-			all = append(all, Caveat{Kind: NeverRan, Group: class, Value: float64(without) / float64(len(s.Runs)), Advice: advice})
+			all = append(all, finding.Caveat{Kind: finding.NeverRan, Group: class, Value: float64(without) / float64(len(s.Runs)), Advice: advice})
 		}
 	}
 	return all
@@ -171,14 +171,14 @@ func (s Side) Dedicated() bool { return s.Runs[0].Settings().DedicatedClients }
 
 // AgainstIn is Against for a comparison in one metric. With dedicated clients, the mix of commits does not affect the
 // metric of a single class, whose clients do the same work on both sides.
-func AgainstIn(m metric.Metric, s, rival Side) List {
+func AgainstIn(m metric.Metric, s, rival Side) finding.Caveats {
 	all := against(m, s, rival)
 	if m.OfDeadlines() {
 		all = append(all, s.longerDeadline(m, rival)...)
 	}
 	ofOneClass := m.PerClass && m.Class != metric.All && !strings.HasPrefix(m.Class, metric.ZonePrefix) && !m.OfPhase() || m.OfWorstClass()
 	if ofOneClass && s.Dedicated() && rival.Dedicated() {
-		return all.Without(OtherMix)
+		return all.Without(finding.OtherMix)
 	}
 	return all
 }
@@ -196,8 +196,8 @@ func (s Side) mainReason(class string) string {
 }
 
 // otherWork returns the most serious respect in which s did less work than its rival, for a comparison in m.
-func (s Side) otherWork(m metric.Metric, rival Side) List {
-	// A miss counts against a rate or the missed share, but it flatters a latency.
+func (s Side) otherWork(m metric.Metric, rival Side) finding.Caveats {
+	// A miss counts against a rate or the missed share, but it makes a latency look too low.
 	countsMisses := result.HasDeadlines(s.Runs[0], rival.Runs[0]) && (m.Unit == metric.Rate || m.OfDeadlines())
 	uncounted := lost
 	if countsMisses {
@@ -206,49 +206,49 @@ func (s Side) otherWork(m metric.Metric, rival Side) List {
 	// Both sides then finished a finite workload, and further rollbacks only found nothing left to do.
 	sameCommits := runset.Committed(s.Runs) == runset.Committed(rival.Runs)
 	dedicated := s.Dedicated() && rival.Dedicated()
-	var all List
+	var all finding.Caveats
 	for _, class := range classesOf(rival, s) {
-		add := func(kind Kind, x, y share) {
-			all = append(all, Caveat{Kind: kind, Group: class, Value: x.value(), RivalValue: y.value(), Detail: s.mainReason(class)})
+		add := func(kind note.Kind, x, y share) {
+			all = append(all, finding.Caveat{Kind: kind, Group: class, Value: x.value(), RivalValue: y.value(), Detail: s.mainReason(class)})
 		}
 		// A loss is no advantage in the metric that counts it.
 		if x, y := s.share(class, uncounted), rival.share(class, uncounted); x.exceeds(y, runset.MaxExtraLoss) && m.Name != metric.Failed {
-			add(GivenUp, x, y)
+			add(finding.GivenUp, x, y)
 		}
 		if x, y := s.share(class, rolledBack), rival.share(class, rolledBack); x.exceeds(y, runset.MaxExtraLoss) && !sameCommits {
-			add(RolledBack, x, y)
+			add(finding.RolledBack, x, y)
 		}
 		// The margin shrinks for a rare class, or most of that class could vanish unnoticed.
 		switch x, y := s.share(class, ofCommits), rival.share(class, ofCommits); {
 		case x.part == 0 && min(float64(y.part), y.value()*float64(x.whole)) >= fewestRequests:
-			add(MissingClass, x, y)
+			add(finding.MissingClass, x, y)
 		case (dedicated || countsMisses) && !s.slowerIn(class, rival): // its share fell only because other classes gained
 		case countsMisses && !y.exceeds(x, y.value()*(1-y.value())/4):
 			// Misses always shift the mix a little. A class is dropped if it loses about a quarter relative to the others.
 		case y.exceeds(x, min(runset.MaxExtraLoss, y.value()/4)) && !s.heavierMix(rival):
-			add(OtherMix, x, y)
+			add(finding.OtherMix, x, y)
 		}
 	}
 	// With dedicated clients, another mix is a consequence of transactions that do less, and must not hide them.
-	if fewer := s.fewerWrites(rival); all == nil || dedicated && fewer != nil && len(all.Without(OtherMix)) == 0 {
+	if fewer := s.fewerWrites(rival); all == nil || dedicated && fewer != nil && len(all.Without(finding.OtherMix)) == 0 {
 		return fewer
 	}
-	worst := all.ByKind(otherWork)[0][0]
-	if worst.Kind == GivenUp && !countsMisses { // with deadlines, a rejected arrival is a miss
+	worst := all.ByKind()[0][0]
+	if worst.Kind == finding.GivenUp && !countsMisses { // with deadlines, a rejected arrival is a miss
 		worst.Rejected = s.share(worst.Group, rejected).value()
 	}
 	// A workload that drifts rolls back more in a longer run.
 	own, other := ended(groupIn(s.Runs[0], "")), ended(groupIn(rival.Runs[0], ""))
-	if _, drifts := note.Find(s.Runs[0].NoteDetails, note.WorkloadDrifts); drifts && own > other && worst.Kind == RolledBack {
+	if _, drifts := note.Find(s.Runs[0].NoteDetails, finding.WorkloadDrifts); drifts && own > other && worst.Kind == finding.RolledBack {
 		worst.Advice = note.Changes{}.Set("requests", strconv.FormatUint(own, 10))
 	}
-	return List{worst}
+	return finding.Caveats{worst}
 }
 
 // fewerWrites finds a class whose transactions still commit but have lost their effect, as when an UPDATE matches no row.
 // Neither sign suffices alone: an index saves operations, and a better commit protocol saves log entries. Both counts
 // depend on the protocol, so different protocols are not compared.
-func (s Side) fewerWrites(rival Side) List {
+func (s Side) fewerWrites(rival Side) finding.Caveats {
 	const fewerEntries, fewerOperations, fewestCommits = 0.9, 0.8, 100
 	entries := func(r *result.Result, _ *result.Class) (uint64, uint64) { return r.Resources.LogEntries, r.Committed }
 	own, other := s.Runs[0], rival.Runs[0]
@@ -258,11 +258,11 @@ func (s Side) fewerWrites(rival Side) List {
 	for i := range own.Classes {
 		x := &own.Classes[i]
 		if y := other.Class(x.Name); y != nil && min(x.Committed, y.Committed) >= fewestCommits && x.OpsMean < fewerOperations*y.OpsMean {
-			c := Caveat{Kind: FewerWrites, Value: x.OpsMean, RivalValue: y.OpsMean}
+			c := finding.Caveat{Kind: finding.FewerWrites, Value: x.OpsMean, RivalValue: y.OpsMean}
 			if len(own.Classes) > 1 {
 				c.Group = x.Name
 			}
-			return List{c}
+			return finding.Caveats{c}
 		}
 	}
 	return nil

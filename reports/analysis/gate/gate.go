@@ -1,7 +1,7 @@
 // Package gate decides whether runs support a positive answer: a met bound, a lead, a confirmed load, a gain or a solved
 // exercise. Every command asks [Withheld] before it gives one, directly or through [Against] or [Judge].
 //
-// An answer is withheld if a critical finding invalidates it, or if [Bias] shows that its value looks better than the runs
+// An answer is withheld if a finding invalidates it, or if [Bias] shows that its value looks better than the runs
 // are. [Judge] then finds a bound missed if the same evidence refutes it, and otherwise inconclusive.
 package gate
 
@@ -16,6 +16,7 @@ import (
 	"interleave/reports/analysis/percentile"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/wire"
 )
@@ -39,7 +40,7 @@ const tooFewRequests = outcome.TooShort | outcome.Trend | outcome.ShortWindow
 // returns the reason that keeps it from doing so. A class that never ran can neither meet nor miss a bound.
 func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 	if neverRan(c.Metric.Class, r) {
-		return Inconclusive, Reason{Finding: string(caveat.NeverRan)}
+		return Inconclusive, Reason{Finding: finding.NeverRan}
 	}
 	if value, defined := c.Metric.Of(r); !defined || !c.Holds(value) {
 		return Missed, Reason{}
@@ -47,7 +48,7 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 	switch why := Against(c, r); {
 	case c.Op[0] != '>' && failedRefute(c, r):
 		return Missed, Reason{Bias: outcome.FailedRequests}
-	case why.Stands():
+	case why.Valid():
 		return Met, why
 	case why.Bias == 0, !growsWithoutBound(c.Metric), why.Bias.Has(EndedTooSoon) && !unfinishedRefute(c, r):
 		return Inconclusive, why
@@ -59,7 +60,7 @@ func Judge(c metric.Comparison, r *result.Result) (Verdict, Reason) {
 func neverRan(class string, r *result.Result) bool {
 	k := r.MeasuredClass(class)
 	return k != nil && k.Requests() == 0 &&
-		slices.ContainsFunc(caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Only(caveat.NeverRan), func(c caveat.Caveat) bool { return c.Group == k.Name })
+		slices.ContainsFunc(caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Only(finding.NeverRan), func(c finding.Caveat) bool { return c.Group == k.Name })
 }
 
 // SeedSuffices reports whether a run that meets a bound needs no other seeds beside it. The length of an outage depends on
@@ -70,9 +71,9 @@ func SeedSuffices(c metric.Comparison, r *result.Result) bool {
 	return !hasElection || !c.Metric.Faults || c.Metric.Unit != metric.Time || c.Holds(2*value)
 }
 
-// Flatters returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
+// BiasOverSeeds returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
 // run have false positives, so they need half of the runs.
-func Flatters(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {
+func BiasOverSeeds(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {
 	biased := 0
 	for _, r := range runs {
 		if bias := Bias(m, r); bias != 0 {
@@ -96,8 +97,8 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	if c := censoringOf(m); c != 0 && k != nil {
 		return c.bias(r, k)
 	}
-	if hidden := r.Hides(m); hidden != 0 || k == nil || !isLatency && !m.CountsStarved() && !m.CountsLate() {
-		return hidden
+	if symptom := r.CensoredBy(m); symptom != 0 || k == nil || !isLatency && !m.CountsStarved() && !m.CountsLate() {
+		return symptom
 	}
 	// A client that is shut out would have sent its share of the requests.
 	omitsClients := r.ShutOutShare(m.Class) > tail
@@ -109,22 +110,22 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 	switch open := r.Settings().Rate > 0; {
 	case omitsClients && o.Has(outcome.ShutOut):
 		return outcome.ShutOut
-	case unsettled == outcome.GrowingBacklog: // Hides has exempted a class that keeps up.
+	case unsettled == outcome.GrowingBacklog: // CensoredBy has exempted a class that keeps up.
 		return 0
 	case open && unsettled == 0 && mayExceedCapacity(r, m.Class):
 		return outcome.ShortWindow
 	case open, omitsClients, float64(stuck) > tail*float64(k.Requests()): // The queue of an open loop has no limit.
 		return unsettled
-	case isLatency && unsettled != 0 && float64(outlasting(r, k)) > tail*float64(k.Requests()):
+	case isLatency && unsettled != 0 && float64(longUnfinished(r, k)) > tail*float64(k.Requests()):
 		return unsettled
 	default:
 		return 0
 	}
 }
 
-// outlasting returns the number of unfinished requests that have lasted for over half of the run. In a run that is too short
+// longUnfinished returns the number of unfinished requests that have lasted for over half of the run. In a run that is too short
 // for any request to be late, only they show that the committed ones are the fast ones.
-func outlasting(r *result.Result, k *result.Class) uint64 {
+func longUnfinished(r *result.Result, k *result.Class) uint64 {
 	_, unfinished := r.Histograms(k)
 	return longerThan(float64(r.WarmupNS+r.WindowNS)/2, unfinished).Count()
 }
@@ -159,7 +160,7 @@ func mayExceedCapacity(r *result.Result, class string) bool {
 	}
 	service := float64(k.Latency.MeanNS) * (1 - k.Breakdown.Share(wire.PartAdmission)) / 1e9
 	utilization := rate * service / float64(servers)
-	isContended := !r.ChangesOverTime() && runset.ConflictShare(r) >= runset.Contended // The conflicts may be those of an earlier phase.
+	isContended := !r.ChangesOverTime() && runset.ConflictShare(r) >= result.Contended // The conflicts may be those of an earlier phase.
 	return (1-utilization)*math.Sqrt(ended) < standardErrors || ended < fewestContended && isContended
 }
 

@@ -4,12 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/percentile"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 const ms = int64(1e6)
@@ -112,7 +113,7 @@ func TestJudge(t *testing.T) {
 
 func TestTrendsNeedHalfOfTheSeeds(t *testing.T) {
 	steady, drifting := run(`,"rate":100`, 1000, 0), run(`,"rate":100`, 1000, 0, trend)
-	if p99 := metric.Latency("p99"); Flatters(p99, drifting, steady, steady) != 0 || Flatters(p99, drifting, steady) == 0 {
+	if p99 := metric.Latency("p99"); BiasOverSeeds(p99, drifting, steady, steady) != 0 || BiasOverSeeds(p99, drifting, steady) == 0 {
 		t.Error("want one seed of two to count, but not one of three")
 	}
 }
@@ -131,11 +132,11 @@ func TestARunThatEndsInAnOutageMeetsNoBoundOnLatency(t *testing.T) {
 }
 
 func TestAnAutomaticLengthThatIsTooShortWithholdsALead(t *testing.T) {
-	short := func(r *result.Result) { r.AddNotes(note.WarmupTooShort.With(note.Args{})) }
+	short := func(r *result.Result) { r.AddNotes(finding.Note(finding.ShortWindow, note.Args{})) }
 	rivals := []caveat.Side{{Runs: []*result.Result{run("", 1000, 0)}}}
-	for extend, want := range map[string]caveat.Kind{"both": caveat.ShortWindow, "none": ""} { // order: the cases are independent
+	for extend, want := range map[string]note.Kind{"both": finding.ShortWindow, "none": ""} { // order: the cases are independent
 		leader := caveat.Side{Runs: []*result.Result{run(`,"extend":"`+extend+`"`, 1000, 0, short)}}
-		if got := Withheld(Claim{Side: leader, Behind: rivals}); got.Finding != string(want) {
+		if got := Withheld(Claim{Side: leader, Behind: rivals}); got.Finding != want {
 			t.Errorf("extend %s: got %q, want %q", extend, got.Finding, want)
 		}
 	}

@@ -2,7 +2,7 @@ package outcome
 
 import (
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
+	"interleave/reports/result/note"
 )
 
 // Evidence is what the detectors have observed about the steadiness of a run, and what its metrics do not show. Each field

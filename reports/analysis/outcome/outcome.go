@@ -1,4 +1,5 @@
-// Package outcome defines the one verdict on the health of a run, or of runs that differ only in their seeds.
+// Package outcome defines the symptoms that keep the numbers of a run, or of runs that differ only in their seeds, from being
+// taken at face value. A failed check, which is the verdict of a result, is one of them.
 //
 // The detectors of a run record what they have observed as its [Evidence]. result.Result.Outcome is a pure function of
 // that evidence and of the run's metrics, and steady.Of combines the outcomes of seeds. The [Flags] of a result's JSON are

@@ -7,8 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -54,10 +55,12 @@ func TestLightLoadRanksOnlyLatency(t *testing.T) {
 			r.Resources.Stations = []result.Station{{Kind: result.StationCPU, Utilisation: share}}
 		}
 	}
-	noted := func(kind note.Kind) option { return func(r *result.Result) { r.AddNotes(kind.With(note.Args{})) } }
+	noted := func(kind note.Kind) option {
+		return func(r *result.Result) { r.AddNotes(finding.Note(kind, note.Args{})) }
+	}
 	want(t, "true false", light("", busy(0.69)), light("", busy(0.7)))
 	want(t, "true false", light("", spent(19, 0, 0, 0)), light("", spent(20, 0, 0, 0)))
-	want(t, "true true false", light("", noted(note.EpochBound)), light("", noted(note.FsyncBound)), light("", noted(note.AdmissionSaturated)))
+	want(t, "true true false", light("", noted(finding.EpochBound)), light("", noted(finding.FsyncBound)), light("", noted(finding.AdmissionSaturated)))
 	want(t, "false false false", light("rate=100"), light("per-client=5"), standing(ByThroughput, run("a", 1)).LatencyBound())
 	want(t, "false false false", light("", faulted), light("", livelocked), light("", peak(result.PeakPlateau, 0)))
 	want(t, "false true", light("", func(r *result.Result) { r.Unfinished = 0 }), light("", func(r *result.Result) { r.Unfinished = 1 }))

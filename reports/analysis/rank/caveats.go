@@ -11,12 +11,14 @@ import (
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Caveats returns what keeps the standing, and the values of its variants, from being taken at face value. family is the
 // number of configurations among which the tests of classes and zones share their error rate.
-func (s Standing) Caveats(family int) caveat.List {
+func (s Standing) Caveats(family int) finding.Caveats {
 	examined := s.Leaders
 	switch s.Outcome {
 	case Tie, Undecided:
@@ -25,7 +27,7 @@ func (s Standing) Caveats(family int) caveat.List {
 		examined = s.Others[:1]
 	case Decided, Uncontested, Unranked, Unlike:
 	}
-	if s.Outcome != Unlike && len(s.Others) > 0 && s.Others[0].By.Default() { // a zone that is shut out also flatters the latency of a loser
+	if s.Outcome != Unlike && len(s.Others) > 0 && s.Others[0].By.Default() { // a zone that is shut out also makes the latency of a loser look too low
 		examined = s.Contenders()
 	}
 	alpha := Alpha / float64(family)
@@ -36,30 +38,26 @@ func (s Standing) Caveats(family int) caveat.List {
 	for _, c := range s.claims {
 		all = append(all, c.Advantages()...)
 	}
-	for i, c := range all {
-		if c.Kind == caveat.Unstable && s.Outcome == Unranked && family == 1 { // no valid value is left
-			all[i].Critical = true
-		}
-	}
+	all = all.Judged(finding.Context{NoneRanked: s.Outcome == Unranked && family == 1})
 	compared := family > 1 || len(s.Variants) > 1
 	for _, v := range s.InRankOrder() {
 		if compared && len(v.Runs) == 1 && v.faulted() {
-			all = append(all, caveat.Caveat{Kind: caveat.OneSeed, Side: v.PlainName, Backlog: v.Runs[0].Availability.Backlog})
+			all = append(all, finding.Caveat{Kind: finding.OneSeed, Side: v.PlainName, Backlog: v.Runs[0].Availability.Backlog})
 		}
 	}
 	return all
 }
 
-func caveatsAmong(variants []Variant) (all caveat.List) {
+func caveatsAmong(variants []Variant) (all finding.Caveats) {
 	for i := range variants {
 		v := &variants[i]
-		for _, c := range caveat.Of(v.side()) {
-			cause := map[caveat.Kind]outcome.Outcome{caveat.Overloaded: outcome.Overloaded, caveat.GivenUp: outcome.FailedRequests}[c.Kind]
-			c.Critical = c.Critical || v.Ranked() && v.FlatteredBy().Has(cause)
-			all = append(all, c)
+		own := caveat.Of(v.side())
+		if len(own) > 0 && v.Ranked() {
+			own = own.Judged(finding.Context{Bias: v.Bias()})
 		}
+		all = append(all, own...)
 		if v.Exclusion() == Undefined {
-			all = append(all, caveat.Caveat{Kind: caveat.Undefined, Side: v.PlainName, Metric: v.By.Metric().String()})
+			all = append(all, finding.Caveat{Kind: finding.Undefined, Side: v.PlainName, Metric: v.By.Metric().String()})
 		}
 		for j := range variants {
 			switch o := &variants[j]; {
@@ -67,23 +65,23 @@ func caveatsAmong(variants []Variant) (all caveat.List) {
 			case v.Ranked() && o.competes():
 				all = append(all, v.against(o)...)
 			default: // v cannot beat o anyway
-				all = append(all, slices.DeleteFunc(v.against(o), caveat.Caveat.OtherWork)...)
+				all = append(all, slices.DeleteFunc(v.against(o), finding.Caveat.OtherWork)...)
 			}
 		}
 	}
 	return all
 }
 
-// FlatteredBy returns the symptoms that make v's value look better than its runs are.
-func (v *Variant) FlatteredBy() outcome.Outcome { return gate.Flatters(v.By.Metric(), v.Runs...) }
+// Bias returns the symptoms that make v's value look better than its runs are.
+func (v *Variant) Bias() outcome.Outcome { return gate.BiasOverSeeds(v.By.Metric(), v.Runs...) }
 
 // claim returns the claim that v has a good value, and beats some others.
 func (v *Variant) claim(behind ...Variant) gate.Claim {
 	return gate.Claim{Side: v.side(), Metric: v.By.Metric(), High: v.By.Sign() > 0, Behind: sidesOf(behind)}
 }
 
-// Stands reports whether the gate lets v's value count as good, and as better than those of some others.
-func (v *Variant) Stands(behind ...Variant) bool { return gate.Withheld(v.claim(behind...)).Stands() }
+// Supported reports whether the runs support the claim that v's value is good, and better than those of some others.
+func (v *Variant) Supported(behind ...Variant) bool { return gate.Withheld(v.claim(behind...)).Valid() }
 
 func (v *Variant) side() caveat.Side { return caveat.Side{Name: v.PlainName, Runs: v.Runs} }
 
@@ -96,7 +94,7 @@ func sidesOf(variants []Variant) (sides []caveat.Side) {
 
 // against is caveat.AgainstIn with the rule for totals, which favour the shorter runs if lower is better, and otherwise
 // the longer ones.
-func (v *Variant) against(o *Variant) caveat.List {
+func (v *Variant) against(o *Variant) finding.Caveats {
 	m := v.By.Metric()
 	all := caveat.AgainstIn(m, v.side(), o.side())
 	if !m.Total {
@@ -106,16 +104,16 @@ func (v *Variant) against(o *Variant) caveat.List {
 	ended := func(r *result.Result) float64 { return float64(r.Requests() - r.Unfinished) }
 	x, y := v.Mean(ended), o.Mean(ended)
 	if !Negligible(metric.Count, x, y) && !Negligible(metric.Time, v.Mean(window), o.Mean(window)) && v.By.Sign()*(x-y) > 0 {
-		all = append(all, caveat.Caveat{Kind: caveat.UnequalLength, Side: v.PlainName, Rival: o.PlainName, Metric: m.String(), Value: x, RivalValue: y})
+		all = append(all, finding.Caveat{Kind: finding.UnequalLength, Side: v.PlainName, Rival: o.PlainName, Metric: m.String(), Value: x, RivalValue: y})
 	}
 	return all
 }
 
 // OtherWork returns the respect in which v did less work than o, or other work, if there is one. It then cannot beat o,
 // and the ratio of their values means nothing.
-func (v *Variant) OtherWork(o *Variant) (c caveat.Caveat, found bool) {
+func (v *Variant) OtherWork(o *Variant) (c finding.Caveat, found bool) {
 	all := v.against(o)
-	if at := slices.IndexFunc(all, caveat.Caveat.OtherWork); at >= 0 {
+	if at := slices.IndexFunc(all, finding.Caveat.OtherWork); at >= 0 {
 		return all[at], true
 	}
 	return c, false
@@ -127,12 +125,12 @@ func (v *Variant) Unlike(o *Variant) bool {
 }
 
 func (v *Variant) didOtherWork(o *Variant) bool {
-	return slices.ContainsFunc(v.against(o), caveat.Caveat.OtherWork)
+	return slices.ContainsFunc(v.against(o), finding.Caveat.OtherWork)
 }
 
 // hiddenGroups finds the classes and zones in which a rival beats one of the variants by more than the totals suggest.
 // The tests share the error rate alpha.
-func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
+func hiddenGroups(examined, rivals []Variant, alpha float64) (all finding.Caveats) {
 	for _, v := range examined {
 		m, groups := v.By.Metric(), runset.Groups(v.Runs[0])
 		if m.Class != metric.All || !m.PerClass {
@@ -149,7 +147,7 @@ func hiddenGroups(examined, rivals []Variant, alpha float64) (all caveat.List) {
 				}
 				hasOwnTable := strings.HasPrefix(group, metric.PhasePrefix)
 				if !hasOwnTable && other.beatsInGroup(own, explained, each) {
-					all = append(all, own.behind(other, caveat.HiddenGroup, m))
+					all = append(all, own.behind(other, finding.HiddenGroup, m))
 				} else {
 					all = append(all, v.hiddenStarvation(&o, group, each)...)
 				}
@@ -164,7 +162,7 @@ const fewestRequests = 100
 
 // hiddenStarvation returns a caveat if v does not lose to o, but starves far more of a rare group. A dozen requests say
 // little about a percentile, but can show a large difference between two shares.
-func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) caveat.List {
+func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) finding.Caveats {
 	const materialShare, fewestVictims = 0.05, 5
 	own, other := NewVariant(v.PlainName, ByStarved.OfClass(group), v.Runs), NewVariant(o.PlainName, ByStarved.OfClass(group), o.Runs)
 	p, q := own.Value.Mean, other.Value.Mean
@@ -178,14 +176,14 @@ func (v *Variant) hiddenStarvation(o *Variant, group string, alpha float64) cave
 	if !rare || !significant || o.beats(v, Alpha) || v.Unlike(o) || runset.MixedRules(slices.Concat(v.Runs, o.Runs)) {
 		return nil
 	}
-	return caveat.List{own.behind(other, caveat.HiddenGroup, ByStarved.Metric())}
+	return finding.Caveats{own.behind(other, finding.HiddenGroup, ByStarved.Metric())}
 }
 
 // requests returns the number of requests, over all seeds, on which v's value rests.
 func (v *Variant) requests() float64 { return float64(runset.RequestsOf(v.By.Metric(), v.Runs)) }
 
 // LongerWaits returns a trade-off for each rival that has more victims than v by their metric, but much shorter waits.
-func (v *Variant) LongerWaits(rivals ...Variant) (all caveat.List) {
+func (v *Variant) LongerWaits(rivals ...Variant) (all finding.Caveats) {
 	for _, o := range rivals {
 		if v.Value.Mean < o.Value.Mean && v.Differs(&o) && v.Ranked() && o.Ranked() {
 			all = append(all, caveat.OfVictims(v.By.Metric(), v.side(), o.side())...)
@@ -195,7 +193,7 @@ func (v *Variant) LongerWaits(rivals ...Variant) (all caveat.List) {
 }
 
 // tradeOffs finds the classes or zones that pay for a lead in the metric of another. The tests share the error rate alpha.
-func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
+func tradeOffs(leaders, rivals []Variant, alpha float64) (all finding.Caveats) {
 	for _, v := range leaders {
 		m := v.By.Metric()
 		favoured := v.Runs[0].MeasuredClass(m.Class)
@@ -215,8 +213,8 @@ func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
 			for _, o := range rivals {
 				for _, by := range costs {
 					own, other := NewVariant(v.PlainName, by.OfClass(group), v.Runs), NewVariant(o.PlainName, by.OfClass(group), o.Runs)
-					if other.beatsInGroup(own, 1, each) && other.Stands() {
-						all = append(all, own.behind(other, caveat.TradeOff, by.Metric()))
+					if other.beatsInGroup(own, 1, each) && other.Supported() {
+						all = append(all, own.behind(other, finding.TradeOff, by.Metric()))
 						break
 					}
 				}
@@ -227,8 +225,8 @@ func tradeOffs(leaders, rivals []Variant, alpha float64) (all caveat.List) {
 }
 
 // behind returns the caveat that v is worse than o in the group by which both are ranked. m is their metric in all requests.
-func (v *Variant) behind(o *Variant, kind caveat.Kind, m metric.Metric) caveat.Caveat {
-	return caveat.Caveat{
+func (v *Variant) behind(o *Variant, kind note.Kind, m metric.Metric) finding.Caveat {
+	return finding.Caveat{
 		Kind: kind, Side: v.PlainName, Rival: o.PlainName, Group: v.By.Metric().Class,
 		Metric: m.String(), Value: v.Value.Mean, RivalValue: o.Value.Mean,
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"interleave/reports/analysis/caveat"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -12,7 +12,7 @@ func givesUp(r *result.Result) { r.GivenUp = r.Committed }
 
 func TestASideThatDidLessWorkCannotWin(t *testing.T) {
 	s := standing(ByThroughput, run("a", 200, givesUp), run("b", 100))
-	want(t, "true  true", s.Outcome == Unlike, s.Best(), s.Caveats(1).Has(caveat.GivenUp))
+	want(t, "true  true", s.Outcome == Unlike, s.Best(), s.Caveats(1).Has(finding.GivenUp))
 	want(t, "a", standing(ByThroughput, run("a", 200), run("b", 100, givesUp)).Best())
 	want(t, "a", standing(ByThroughput, run("a", 200, givesUp), run("b", 100, givesUp)).Best())
 	want(t, "", standing(ByThroughput, run("a", 200, givesUp), run("b", 100, livelocked)).Best())
@@ -99,7 +99,7 @@ func TestTheWinnerOfAClassWithDedicatedClients(t *testing.T) {
 func TestOutagesOfOneSeedAreNotComparable(t *testing.T) {
 	warned := func(runs ...*result.Result) bool {
 		c := Conclude(ByThroughput, runs)
-		return c.Standings[0].Caveats(len(c.Standings)).Has(caveat.OneSeed)
+		return c.Standings[0].Caveats(len(c.Standings)).Has(finding.OneSeed)
 	}
 	want(t, "true", warned(run("a", 100, faulted), run("b", 100, faulted)))
 	want(t, "true", warned(run("a ops=1", 100, faulted), run("a ops=2", 100, faulted)))
@@ -116,7 +116,7 @@ func TestARareClassThatStarvesIsNotHidden(t *testing.T) {
 		}
 	}
 	hidden := func(by By, own, rival option) bool {
-		return standing(by, run("a", 22, own), run("b", 62, rival)).Caveats(1).Has(caveat.HiddenGroup)
+		return standing(by, run("a", 22, own), run("b", 62, rival)).Caveats(1).Has(finding.HiddenGroup)
 	}
 	want(t, "true true", hidden(ByP99, long(160, 382), long(0, 17)), hidden(ByThroughput, long(0, 17), long(160, 382)))
 	want(t, "false", hidden(ByThroughput, long(160, 382), long(0, 17)))                                          // it loses anyway
@@ -131,7 +131,7 @@ func TestFewerVictimsThatWaitLongerAreATradeOff(t *testing.T) {
 		}
 	}
 	tradeOff := func(by By, wait int64) bool {
-		return standing(by, run("a", 10, victims(18, wait)), run("b", 20, victims(65, 100))).Caveats(1).Has(caveat.TradeOff)
+		return standing(by, run("a", 10, victims(18, wait)), run("b", 20, victims(65, 100))).Caveats(1).Has(finding.TradeOff)
 	}
 	want(t, "true false false", tradeOff(ByStarved, 500), tradeOff(ByStarved, 150), tradeOff(ByP99, 500))
 }

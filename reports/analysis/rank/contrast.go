@@ -37,7 +37,7 @@ func (c *Conclusion) Contrast(weaker []Variant) Contrast {
 		if behind.Value.Mean > ahead.Value.Mean {
 			ahead, behind = behind, ahead
 		}
-		out.Tested = out.Tested && !behind.MayCatchUp(ahead) && ahead.Stands(*behind)
+		out.Tested = out.Tested && !behind.MayCatchUp(ahead) && ahead.Supported(*behind)
 		out.Better.addIfBeats(s.Configuration, weak[0], strong[0])
 		out.Worse.addIfBeats(s.Configuration, strong[0], weak[0])
 	}
@@ -45,7 +45,7 @@ func (c *Conclusion) Contrast(weaker []Variant) Contrast {
 }
 
 func (l *Lead) addIfBeats(conf *Configuration, v, o Variant) {
-	if conf.beats(&v, &o) && v.Stands(o) {
+	if conf.beats(&v, &o) && v.Supported(o) {
 		l.Standings = append(l.Standings, Standing{Configuration: conf, Outcome: Decided, Leaders: []Variant{v}, Others: []Variant{o}})
 		l.Leaders = l.Standings[0].Leaders
 	}

@@ -89,7 +89,7 @@ func crossoversOf(x, y string, line []*Configuration, axis int) (all []Crossover
 		} else if !conf.beats(winner, loser) {
 			continue
 		}
-		if !winner.Stands(*loser) {
+		if !winner.Supported(*loser) {
 			continue
 		}
 		if leader == loser.Name {

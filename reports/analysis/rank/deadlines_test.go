@@ -4,9 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/reports/analysis/caveat"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestDeadlinesRankByGoodput(t *testing.T) {
@@ -26,15 +27,15 @@ func TestOtherWorkUnderDeadlines(t *testing.T) {
 		by            By
 		short, long   int
 		rivalDeadline time.Duration
-		want          caveat.Kind
+		want          note.Kind
 	}{
 		{"more misses in all classes", ByGoodput, 2000, 2000, time.Second, ""},
-		{"the same, in a latency", ByP99, 2000, 2000, time.Second, caveat.GivenUp},
+		{"the same, in a latency", ByP99, 2000, 2000, time.Second, finding.GivenUp},
 		{"a few more misses in one class", ByGoodput, 4200, 3600, time.Second, ""},
 		{"a gain in one class", ByGoodput, 9000, 4000, time.Second, ""},
-		{"a dropped class", ByGoodput, 9000, 2000, time.Second, caveat.OtherMix},
-		{"a lost class", ByMissed, 10_000, 0, time.Second, caveat.MissingClass},
-		{"a longer deadline that explains the lead", ByGoodput, 6000, 6000, 50 * ms, caveat.LongerDeadline},
+		{"a dropped class", ByGoodput, 9000, 2000, time.Second, finding.OtherMix},
+		{"a lost class", ByMissed, 10_000, 0, time.Second, finding.MissingClass},
+		{"a longer deadline that explains the lead", ByGoodput, 6000, 6000, 50 * ms, finding.LongerDeadline},
 		{"one that explains only a part", ByGoodput, 9000, 9000, 50 * ms, ""},
 		{"one that no commit needs", ByGoodput, 6000, 6000, 200 * ms, ""},
 	} {
@@ -49,7 +50,7 @@ func TestOtherWorkUnderDeadlines(t *testing.T) {
 func TestAbandonedRequestsHideTheTail(t *testing.T) {
 	r := fake.WithDeadline("a", time.Second, 9950, 9500)
 	for name, want := range map[string]bool{"p99": true, "p90": false, "short.p99": false, "short.p99.9": true} {
-		if got := r.Hides(result.KnownMetrics().MustParse(name)) != 0; got != want {
+		if got := r.CensoredBy(result.KnownMetrics().MustParse(name)) != 0; got != want {
 			t.Errorf("%s is hidden: %v", name, got)
 		}
 	}

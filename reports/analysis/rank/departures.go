@@ -3,24 +3,15 @@ package rank
 import (
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/result"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
-// SeverityOf returns the severity that a note has in this comparison.
-func (c *Comparison) SeverityOf(n note.Note) note.Severity {
-	withoutPeak := func(r *result.Result) bool { return r.Peak == nil }
-	switch {
-	case n.Kind == note.DesignDeparture && c.DependsOn(n):
-		return note.SeverityWarning
-	case n.Category == note.Bottleneck && !slices.ContainsFunc(c.Results, withoutPeak), // a peak is meant to reach a limit
-		n.Kind == note.AdmissionSaturated && slices.Contains(c.Swept, "mpl"): // the sweep shows what the limit costs
-		return note.SeverityInfo
-	default:
-		return note.SeverityOf(n)
-	}
+// Context returns the facts about the comparison on which the severity of its notes depends.
+func (c *Comparison) Context() finding.Context {
+	return finding.Context{Runs: c.Results, Metric: c.By.Metric(), Swept: c.Swept, ChangesWinner: c.DependsOn}
 }
 
 // DependsOn reports whether a winner that the answer names could be another without a departure from a published design.

@@ -3,9 +3,10 @@ package rank
 import (
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestDependsOn(t *testing.T) {
@@ -34,7 +35,7 @@ func TestDependsOn(t *testing.T) {
 		"second with an advantage":     {note.Advantage, 0, ByThroughput, closed, []float64{120, 50}, false},
 		"loses despite an advantage":   {note.Advantage, 0, ByThroughput, closed, []float64{120}, false},
 	} {
-		departure := note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "differs", Effect: c.effect, Share: c.cost})
+		departure := finding.Note(finding.DesignDeparture, note.Args{Protocol: "occ", Detail: "differs", Effect: c.effect, Share: c.cost})
 		runs := []*result.Result{fake.Point("occ", c.settings, 1, 100, 1)}
 		runs[0].AddNotes(departure)
 		for i, value := range c.rivals {
@@ -48,14 +49,14 @@ func TestDependsOn(t *testing.T) {
 
 // With a batch of 2, occ would overtake its rival. The answer compares their best values, at which it would not.
 func TestADepartureIsJudgedAtTheBestValues(t *testing.T) {
-	departure := note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "differs", Effect: note.Handicap, Share: 0.2})
+	departure := finding.Note(finding.DesignDeparture, note.Args{Protocol: "occ", Detail: "differs", Effect: note.Handicap, Share: 0.2})
 	runs := []*result.Result{run("occ log-batch=2", 100), run("occ log-batch=4", 90), run("to log-batch=2", 110), run("to log-batch=4", 200)}
 	runs[0].AddNotes(departure)
 	want(t, "true false", compare(runs[0], runs[2]).DependsOn(departure), compare(runs...).DependsOn(departure))
 }
 
 func TestUnderFaultsADepartureMattersIfOnlyItsProtocolCollapses(t *testing.T) {
-	departure := note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "differs", Effect: note.Handicap, Share: 0.01})
+	departure := finding.Note(finding.DesignDeparture, note.Args{Protocol: "occ", Detail: "differs", Effect: note.Handicap, Share: 0.01})
 	matters := func(own, rival result.Recovery) bool {
 		runs := []*result.Result{run("occ", 100, faulted), run("to", 200, faulted)}
 		runs[0].AddNotes(departure)

@@ -1,9 +1,13 @@
 package rank
 
 import (
+	"slices"
+
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Too little data is neither a win nor a loss. A variant with too little data stays in the ranking, so that it keeps a
@@ -42,4 +46,15 @@ func (v *Variant) MayCatchUp(o *Variant) bool {
 // farAhead reports whether v's lead is so large that o needs no confidence interval.
 func (v *Variant) farAhead(o *Variant) bool {
 	return v.By.Default() && v.Value.Mean > clearLead*o.Value.Mean
+}
+
+// SeedAdvice returns a note if a single run has no confidence interval for the ranked metric, and otherwise nil.
+func (c *Comparison) SeedAdvice() []note.Note {
+	single := func(v Variant) bool {
+		return len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known() && !v.Runs[0].Faulted()
+	}
+	if c.By.Default() || !slices.ContainsFunc(c.Configurations, func(conf Configuration) bool { return slices.ContainsFunc(conf.Variants, single) }) {
+		return nil
+	}
+	return []note.Note{finding.Note(finding.NoInterval, note.Args{Subject: c.By.Metric().String(), Changes: note.Changes{}.Set("seed", "1..5")})}
 }

@@ -3,21 +3,21 @@ package rank
 import (
 	"testing"
 
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestRowsThatPromiseOrDoLessCannotLead(t *testing.T) {
 	stale := func(r *result.Result) { r.FollowerReads = &result.FollowerReads{Transactions: 1} }
 	noted := func(k note.Kind) func(*result.Result) {
-		return func(r *result.Result) { r.AddNotes(k.With(note.Args{})) }
+		return func(r *result.Result) { r.AddNotes(finding.Note(k, note.Args{})) }
 	}
 	for _, c := range []struct {
 		flaw func(*result.Result)
 		want Mark
-	}{{stale, MarkWeaker}, {noted(note.WaitClauseIgnored), MarkUnranked}, {noted(note.PrioritiesIgnored), MarkUnranked}} {
+	}{{stale, MarkWeaker}, {noted(finding.WaitClauseIgnored), MarkUnranked}, {noted(finding.PrioritiesIgnored), MarkUnranked}} {
 		fast, slow := fake.Executed("occ", 200, result.Execution{}), fake.Executed("2pl", 100, result.Execution{})
 		c.flaw(fast)
 		conf := &Arrange(ByThroughput, []*result.Result{fast, slow}).Configurations[0]
@@ -48,7 +48,7 @@ func TestLessDurableRowsCannotLead(t *testing.T) {
 			return r
 		}
 		s := Arrange(ByThroughput, []*result.Result{row("occ", 200, c.own), row("2pl", 100, c.rivals)}).Configurations[0].Standing()
-		found := s.Caveats(1).Only(caveat.UnequalSettings)
+		found := s.Caveats(1).Only(finding.UnequalSettings)
 		if s.Outcome != Withheld || s.Others[0].Name != c.name || len(found) != 1 || found[0].Advice.String() != c.advice {
 			t.Errorf("%s: outcome %d for %q, with %+v", c.setting, s.Outcome, s.Others[0].Name, found)
 		}
@@ -68,7 +68,7 @@ func TestOneSeedWithFaultsHasItsUnequalSettings(t *testing.T) {
 			fake.AddFault(r, result.Availability{Verdict: result.Recovered})
 		}
 		s := Arrange(ByThroughput, []*result.Result{procedures, interactive}).Configurations[0].Standing()
-		if got := s.Caveats(1).Has(caveat.UnequalSettings); s.Outcome != Untested || got != want {
+		if got := s.Caveats(1).Has(finding.UnequalSettings); s.Outcome != Untested || got != want {
 			t.Errorf("%v against 100: outcome %d, caveat %v, want %v", rate, s.Outcome, got, want)
 		}
 	}

@@ -3,9 +3,8 @@ package rank
 import (
 	"slices"
 
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/wire"
 )
@@ -28,9 +27,9 @@ func (v *Variant) MainOverhead() Overhead {
 	abortedWait := v.Mean(abortedWaitShare)
 	wait, aborted = wait+abortedWait, aborted-abortedWait
 	switch deferred := v.Mean(deferredShare); {
-	case deferred >= max(runset.Contended, wait, backoff, aborted):
+	case deferred >= max(result.Contended, wait, backoff, aborted):
 		return Overhead{Part: wire.PartAdmission, Share: deferred}
-	case wait+backoff+aborted < runset.Contended:
+	case wait+backoff+aborted < result.Contended:
 		return Overhead{}
 	case wait >= max(backoff, aborted):
 		return Overhead{Part: wire.PartLockWait, Share: wait}
@@ -44,7 +43,7 @@ func (v *Variant) MainOverhead() Overhead {
 // deferredShare returns the share of latency before admission, if a policy is the cause. A scheduler moves the cost of
 // conflicts there.
 func deferredShare(r *result.Result) float64 {
-	if !slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool { return n.Kind == note.AdmissionDeferred }) {
+	if !slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool { return n.Kind == finding.AdmissionDeferred }) {
 		return 0
 	}
 	return r.Breakdown.Share(wire.PartAdmission)

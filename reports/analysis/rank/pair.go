@@ -3,8 +3,8 @@ package rank
 import (
 	"slices"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -18,7 +18,7 @@ type Pair struct {
 	Winner  *Variant
 	// Difference is the value of the first variant minus that of the second; see Variant.Minus.
 	Difference result.Interval
-	Caveats    caveat.List // of both variants
+	Caveats    finding.Caveats // of both variants
 }
 
 // Versus compares v with o at the two-sided error rate alpha. It is for a search that chooses its own pairs, and
@@ -39,7 +39,7 @@ func (v *Variant) Versus(o *Variant, alpha float64) Pair {
 	var claims []gate.Claim
 	if p.Outcome == Decided {
 		claims = claimsOf(both[:1], both[1:])
-		p.Caveats = slices.DeleteFunc(claims[0].Advantages(), func(c caveat.Caveat) bool { return !gate.Critical(c) })
+		p.Caveats = slices.DeleteFunc(claims[0].Advantages(), func(c finding.Caveat) bool { return c.Severity() != finding.Critical })
 	}
 	if p.Outcome, _ = gated(p.Outcome, first, claims); p.Outcome != Decided {
 		p.Caveats = slices.Concat(p.Caveats, caveatsAmong(both), hiddenGroups(both, both, alpha))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/reports/analysis/runset"
+	"interleave/reports/result"
 )
 
 // nearLimit is the utilization from which queueing for a resource starts to decide throughput.
@@ -24,5 +25,5 @@ func (v *Variant) latencyBound() bool {
 	if r.Settings().DedicatedClients || r.Phases != nil {
 		return false // The remedy is a search for the peak, which these do not allow.
 	}
-	return !runset.Bottlenecked(r) && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < runset.Contended
+	return !runset.Bottlenecked(r) && v.Mean(runset.HighestUtilization) < nearLimit && v.Mean(runset.ConflictShare) < result.Contended
 }

@@ -80,7 +80,7 @@ func (s Standing) Open() []Variant {
 		return v.Name != top.Name && (!v.Ranked() || s.beats(&top, &v) || inZone && !top.Differs(&v))
 	})
 	needsLonger := func(v Variant) bool { return v.Unsteady() || v.TooShort() || v.LowerBound() }
-	if len(open) < 2 || top.FlatteredBy() != 0 || slices.ContainsFunc(open, needsLonger) {
+	if len(open) < 2 || top.Bias() != 0 || slices.ContainsFunc(open, needsLonger) {
 		return nil
 	}
 	return open

@@ -33,7 +33,7 @@ func (v *Variant) Differs(o *Variant) bool {
 
 // Beats reports whether v has a lead over o that is statistically significant and not negligible, and that it does not
 // owe to doing other work, and that the gate does not withhold.
-func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) && v.Stands(*o) }
+func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) && v.Supported(*o) }
 
 func (v *Variant) beats(o *Variant, alpha float64) bool {
 	exclusion := o.Exclusion()

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/reports/analysis/gate"
+	"interleave/reports/result/note"
 )
 
 // Outcome says whether any variant of a configuration leads the others.
@@ -32,7 +33,7 @@ type Standing struct {
 	Leaders []Variant
 	Others  []Variant // the remaining contenders, best first
 	// Finding is the kind of the critical finding, if the outcome is Withheld.
-	Finding string
+	Finding note.Kind
 
 	claims []gate.Claim // of the variants whose values lead, even if that lead is withheld or untested
 }
@@ -112,7 +113,7 @@ func apparentLead(rivals []Variant) []gate.Claim {
 }
 
 // gated returns what remains of an outcome after the gate has judged the claims of its leaders. top has the best value.
-func gated(o Outcome, top *Variant, claims []gate.Claim) (_ Outcome, finding string) {
+func gated(o Outcome, top *Variant, claims []gate.Claim) (_ Outcome, withheldFor note.Kind) {
 	if o == Tie || o == Undecided {
 		claims = []gate.Claim{{Side: top.side()}}
 	}

@@ -9,6 +9,7 @@ import (
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -103,7 +104,7 @@ func (c *Comparison) worstVictim(faulted bool) (worst Victim, in *Configuration)
 // Unremarkable reports whether a caveat already states a victim, or it is Minor.
 func (v Victim) Unremarkable() bool {
 	for _, c := range caveat.Of(caveat.Side{Runs: v.Variant.Runs}) {
-		statesAll := c.Kind == caveat.MissingClass || c.Kind == caveat.GivenUp && Negligible(metric.Share, c.Value, v.Share)
+		statesAll := c.Kind == finding.MissingClass || c.Kind == finding.GivenUp && Negligible(metric.Share, c.Value, v.Share)
 		if statesAll && (c.Group == "" || c.Group == v.Class) {
 			return true
 		}

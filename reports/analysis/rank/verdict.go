@@ -27,7 +27,7 @@ func (s Standing) Verdict() Verdict {
 		return Incomparable
 	case s.Tied() != nil:
 		return Tied
-	case s.Contenders()[0].FlatteredBy()&^gate.EndedTooSoon != 0: // More data would have the same bias.
+	case s.Contenders()[0].Bias()&^gate.EndedTooSoon != 0: // More data would have the same bias.
 		return Incomparable
 	default:
 		return TooLittleData

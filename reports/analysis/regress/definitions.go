@@ -3,28 +3,31 @@ package regress
 import (
 	"slices"
 
-	"interleave/reports/analysis/percentile"
 	"interleave/reports/result"
 )
 
-// sameLatency reports whether two results have the same latency, apart from the percentiles to which they give different
-// ranks. The rank of the median is the same however it is rounded.
+// sameLatency reports whether two results have the same latency. A percentile that is only a lower bound agrees with an exact
+// one that is higher.
 func sameLatency(a, b *result.Result) bool {
-	if b.Deviations().NearestRank {
-		a, b = b, a
+	if a.LowerBounds() == b.LowerBounds() {
+		return a.Latency == b.Latency
 	}
-	lower := a.Latency
-	if a.Deviations().NearestRank && !b.Deviations().NearestRank {
-		raise := func(p float64, value *int64, roundedUp int64) {
-			if nearest := uint64(float64(p/100*float64(lower.Count)) + 0.5); nearest != percentile.Rank(p, lower.Count) {
-				*value = max(*value, roundedUp)
-			}
-		}
-		raise(90, &lower.P90NS, b.Latency.P90NS)
-		raise(99, &lower.P99NS, b.Latency.P99NS)
-		raise(99.9, &lower.P999NS, b.Latency.P999NS)
+	return raisedTo(a, b.Latency) == raisedTo(b, a.Latency)
+}
+
+// raisedTo returns the latency of r, with each lower bound raised to the other's percentile.
+func raisedTo(r *result.Result, other result.Latency) result.Latency {
+	l, low := r.Latency, r.LowerBounds()
+	if low.P90 {
+		l.P90NS = max(l.P90NS, other.P90NS)
 	}
-	return lower == b.Latency
+	if low.P99 {
+		l.P99NS = max(l.P99NS, other.P99NS)
+	}
+	if low.P999 {
+		l.P999NS = max(l.P999NS, other.P999NS)
+	}
+	return l
 }
 
 // thresholdLowered reports whether rare delays may have inflated a starvation threshold of a, and are left out of that of

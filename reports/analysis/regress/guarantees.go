@@ -6,6 +6,7 @@ import (
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 )
@@ -14,9 +15,9 @@ import (
 // digests, because a protocol can withdraw a promise without changing an event.
 func (rep *Report) checkGuarantees(pairs []pair) {
 	old, new := caveatSides(pairs)
-	weaker := caveat.Against(new, old).Only(caveat.Weaker, caveat.Async, caveat.Unlogged)
+	weaker := caveat.Against(new, old).Only(finding.Weaker, finding.Async, finding.Unlogged)
 	if len(weaker) == 0 && losesLevel(pairs[0]) {
-		weaker = caveat.List{{Kind: caveat.Weaker, Side: NewSide, Rival: OldSide, Detail: new.Runs[0].Isolation.Promised}}
+		weaker = finding.Caveats{{Kind: finding.Weaker, Side: NewSide, Rival: OldSide, Detail: new.Runs[0].Isolation.Promised}}
 	}
 	for _, c := range weaker {
 		f := newFinding(Weakened, new.Runs...)
@@ -81,7 +82,7 @@ func (rep *Report) withhold() {
 	}
 	for _, runs := range all {
 		reason := gate.Withheld(gate.Claim{Side: caveat.Side{Runs: runs}, Metric: result.ThroughputMetric.Metric, High: true})
-		if !reason.Stands() && !slices.ContainsFunc(slices.Concat(rep.Findings, rep.Unconfirmed), about(runs)) {
+		if !reason.Valid() && !slices.ContainsFunc(slices.Concat(rep.Findings, rep.Unconfirmed), about(runs)) {
 			f := newFinding(Untestable, runs...)
 			f.Reason = reason
 			rep.Withheld = append(rep.Withheld, f)

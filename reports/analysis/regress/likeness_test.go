@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/percentile"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // group has a median latency of half its p99.
@@ -37,28 +38,28 @@ func TestLikeIsComparedWithLike(t *testing.T) {
 		rate     float64
 		want     Assessment
 		findings []FindingKind
-		why      caveat.Kind
+		why      note.Kind
 	}{
 		"the same work":          {whole, whole, 1200, Improvement, nil, ""},
-		"broken":                 {whole, broken, 1200, NotComparable, different, caveat.MissingClass},
-		"removed":                {whole, shop(), 1200, NotComparable, different, caveat.MissingClass},
-		"added":                  {shop(), whole, 1200, NotComparable, different, caveat.MissingClass},
-		"rollbacks":              {whole, failing, 1200, NotComparable, different, caveat.RolledBack},
-		"given up":               {whole, givingUp, 1200, NotComparable, []FindingKind{Regressed, DifferentWork}, caveat.GivenUp},
-		"given up, and slower":   {whole, givingUp, 800, Regression, []FindingKind{Regressed, DifferentWork}, caveat.GivenUp},
-		"lighter mix":            {whole, rarer, 1200, NotComparable, different, caveat.OtherMix},
-		"heavier mix":            {rarer, whole, 800, NotComparable, different, caveat.OtherMix},
+		"broken":                 {whole, broken, 1200, NotComparable, different, finding.MissingClass},
+		"removed":                {whole, shop(), 1200, NotComparable, different, finding.MissingClass},
+		"added":                  {shop(), whole, 1200, NotComparable, different, finding.MissingClass},
+		"rollbacks":              {whole, failing, 1200, NotComparable, different, finding.RolledBack},
+		"given up":               {whole, givingUp, 1200, NotComparable, []FindingKind{Regressed, DifferentWork}, finding.GivenUp},
+		"given up, and slower":   {whole, givingUp, 800, Regression, []FindingKind{Regressed, DifferentWork}, finding.GivenUp},
+		"lighter mix":            {whole, rarer, 1200, NotComparable, different, finding.OtherMix},
+		"heavier mix":            {rarer, whole, 800, NotComparable, different, finding.OtherMix},
 		"repaired":               {broken, whole, 1200, Improvement, nil, ""},
 		"a light class repaired": {broken, light, 1200, Improvement, nil, ""},
-		"repaired, and slower":   {broken, whole, 500, NotComparable, different, caveat.MissingClass},
-		"weaker":                 {plain, func(r *result.Result) { r.Isolation.Promised = "snapshot" }, 1200, NotComparable, []FindingKind{Weakened}, caveat.Weaker},
-		"asynchronous":           {plain, func(r *result.Result) { r.RegionLoss = &result.RegionLoss{} }, 1200, NotComparable, []FindingKind{Weakened}, caveat.Async},
-		"unstable":               {plain, unstable, 1200, NotComparable, []FindingKind{BecameUnstable}, caveat.Unstable},
+		"repaired, and slower":   {broken, whole, 500, NotComparable, different, finding.MissingClass},
+		"weaker":                 {plain, func(r *result.Result) { r.Isolation.Promised = "snapshot" }, 1200, NotComparable, []FindingKind{Weakened}, finding.Weaker},
+		"asynchronous":           {plain, func(r *result.Result) { r.RegionLoss = &result.RegionLoss{} }, 1200, NotComparable, []FindingKind{Weakened}, finding.Async},
+		"unstable":               {plain, unstable, 1200, NotComparable, []FindingKind{BecameUnstable}, finding.Unstable},
 		"still unstable":         {unstable, unstable, 1200, NotComparable, nil, ""},
 		"stable again":           {unstable, plain, 1200, Improvement, nil, ""},
 	} {
 		rep := compared(t, fiveSeeds(plain, c.old), fiveSeeds(plain, c.new, rate(c.rate)))
-		var why caveat.Kind
+		var why note.Kind
 		for _, f := range rep.Findings {
 			why = f.Caveat.Kind
 		}

@@ -1,9 +1,9 @@
 package regress
 
 import (
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -86,7 +86,7 @@ type Finding struct {
 	Runs      []*result.Result // they differ only in their seeds; nil for SlowerProgram
 	Changes   []*Change        // the metrics of a regression, confirmed or not
 	Cause     *Cause           // nil unless Changes is set; empty if the loads differ
-	Caveat    caveat.Caveat    // set for DifferentWork, BecameUnstable and Weakened
+	Caveat    finding.Caveat   // set for DifferentWork, BecameUnstable and Weakened
 	Copies    [2]int           // the old and the new number of replicas, for FewerCopies
 	Anomalies []string         // their names, for NewAnomaly
 	Reason    gate.Reason      // set for Untestable
@@ -108,9 +108,9 @@ func newFinding(kind FindingKind, runs ...*result.Result) Finding {
 // ChangedConfiguration is a configuration in which the run of at least one seed has changed.
 type ChangedConfiguration struct {
 	New     []*result.Result
-	Changes []Change    // throughput first
-	Load    *LoadChange // nil unless a search chose a load, and the outcome has changed
-	Caveats caveat.List // of both sides, without those that are findings
+	Changes []Change        // throughput first
+	Load    *LoadChange     // nil unless a search chose a load, and the outcome has changed
+	Caveats finding.Caveats // of both sides, without those that are findings
 	pairs   []pair
 	work    workChange
 	biased  []*Change // the changes that a bias of one side may explain

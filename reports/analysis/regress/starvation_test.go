@@ -3,7 +3,7 @@ package regress
 import (
 	"testing"
 
-	"interleave/reports/analysis/caveat"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -45,7 +45,7 @@ func TestFewerVictimsThatWaitLongerAreATradeOff(t *testing.T) {
 	} {
 		rep := compared(t, fiveSeeds(starving(0.065), waiting(670, 2000, 3000)), fiveSeeds(starving(0.018), c.new))
 		expect(t, c.name, outcomes(rep)["starved share"], c.want)
-		expect(t, c.name, rep.Changed[0].Caveats.Has(caveat.TradeOff), c.want == TradeOff)
+		expect(t, c.name, rep.Changed[0].Caveats.Has(finding.TradeOff), c.want == TradeOff)
 		expect(t, c.name, len(rep.Findings), 0)
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"math"
 	"slices"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -77,10 +77,10 @@ func judge(t metric.Comparison, r *result.Result, oneSeed bool) Judgement {
 	j := Judgement{Run: r, Value: v, Defined: defined, distance: math.Abs(v - t.Bound)}
 	j.Verdict, j.Reason = gate.Judge(t, r)
 	switch {
-	case !defined, !j.Stands():
+	case !defined, !j.Valid():
 		j.distance = math.Inf(1)
 	case j.Verdict == gate.Met && oneSeed && !gate.SeedSuffices(t, r):
-		j.Verdict, j.Reason = gate.Inconclusive, gate.Reason{Finding: string(caveat.OneSeed)}
+		j.Verdict, j.Reason = gate.Inconclusive, gate.Reason{Finding: finding.OneSeed}
 	}
 	return j
 }

@@ -1,8 +1,9 @@
 package runset
 
 import (
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // LibraryShare returns a note on how many of the raft runs hashicorp/raft executed, unless that is all of them.
@@ -18,5 +19,5 @@ func LibraryShare(results []*result.Result) []note.Note {
 	if counts.Count == counts.Total {
 		return nil
 	}
-	return []note.Note{note.LibraryRuns.With(counts)}
+	return []note.Note{finding.Note(finding.LibraryRuns, counts)}
 }

@@ -4,13 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
-
-// Contended is the ConflictShare from which conflicts hold a run back.
-const Contended = 0.2
 
 // ConflictShare returns the share of latency that lock waits, backoff and aborted attempts take together. Under a
 // sequencer, the wait for a batch counts as a lock wait, so lock waits are included only if they form queues.
@@ -37,14 +35,17 @@ func HighestUtilization(r *result.Result) (highest float64) {
 // Bottlenecked reports whether a run has a bottleneck that more clients do not relieve. They do relieve a wait for a
 // batch, which they only make larger.
 func Bottlenecked(r *result.Result) bool {
-	relieved := []note.Kind{note.ClientsSaturated, note.EpochBound, note.FsyncBound}
+	relieved := []note.Kind{finding.ClientLimit, finding.EpochBound, finding.FsyncBound}
 	return slices.ContainsFunc(r.NoteDetails, func(n result.Note) bool {
 		return n.Category == note.Bottleneck && !slices.Contains(relieved, n.Kind)
 	})
 }
 
+// SaturatedUtilization is the utilization from which a resource limits throughput.
+const SaturatedUtilization = 0.9
+
 // Saturated reports whether a station is busy enough to limit throughput.
-func Saturated(s *result.Station) bool { return s.Utilisation >= note.Saturated }
+func Saturated(s *result.Station) bool { return s.Utilisation >= SaturatedUtilization }
 
 // MostlyBacksOff reports whether backoff is over half of the latency of a class.
 func MostlyBacksOff(k *result.Class) bool { return k.Breakdown.Share(wire.PartBackoff) > 0.5 }

@@ -49,6 +49,3 @@ func JudgedByBacklog(r *result.Result) bool { return r.Faulted() && r.Availabili
 
 // HasLastingLoss reports whether a run's throughput stayed lower for a known cause, even if it counts as recovered.
 func HasLastingLoss(r *result.Result) bool { return r.Faulted() && r.Availability.LastingLoss != nil }
-
-// EndsContended reports whether a backlog, which may be nil, loses a notable share of its time to conflicts.
-func EndsContended(b *result.Backlog) bool { return b != nil && b.Blocking+b.Restarts >= Contended }

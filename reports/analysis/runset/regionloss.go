@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // RegionLossNotes returns a note for each protocol that replicates asynchronously, with the worst of its runs.
@@ -18,7 +19,7 @@ func RegionLossNotes(results []*result.Result) (notes []note.Note) {
 				worst.Count, worst.Duration = max(worst.Count, r.RegionLoss.Transactions), max(worst.Duration, time.Duration(r.RegionLoss.WindowNS))
 			}
 		}
-		notes = append(notes, note.RegionLoss.With(worst))
+		notes = append(notes, finding.Note(finding.RegionLoss, worst))
 	}
 	return notes
 }

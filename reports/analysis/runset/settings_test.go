@@ -8,8 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // sweep returns a run for each list of settings; semicolons separate the lists. A setting is written as "ops=4" if it
@@ -156,9 +157,9 @@ func TestNotesOnSeveralRuns(t *testing.T) {
 	runs[1].RegionLoss = &result.RegionLoss{Transactions: 2, WindowNS: 7}
 	runs[2].RegionLoss = &result.RegionLoss{Transactions: 9, WindowNS: 9}
 	want := []note.Note{
-		note.LibraryRuns.With(note.Args{Count: 1, Total: 2}),
-		note.RegionLoss.With(note.Args{Protocol: "a", Count: 5, Duration: 7}),
-		note.RegionLoss.With(note.Args{Protocol: "b", Count: 9, Duration: 9}),
+		finding.Note(finding.LibraryRuns, note.Args{Count: 1, Total: 2}),
+		finding.Note(finding.RegionLoss, note.Args{Protocol: "a", Count: 5, Duration: 7}),
+		finding.Note(finding.RegionLoss, note.Args{Protocol: "b", Count: 9, Duration: 9}),
 	}
 	if got := slices.Concat(LibraryShare(runs[:1]), LibraryShare(runs), RegionLossNotes(runs)); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)

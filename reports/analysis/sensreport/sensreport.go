@@ -8,8 +8,8 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/reportjson"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 )
 
 // FormatVersion is the version of the JSON format.
@@ -55,7 +55,7 @@ type Question struct {
 	OmittedDesignChoices int `json:"omitted_design_choices,omitempty"`
 	// Caveats are the reasons not to take the result at face value. Those of the ranking have no scope. Those of a
 	// reversal, a broken tie or another finding have the flags of its alternative as their scope.
-	Caveats caveat.List `json:"caveats,omitempty"`
+	Caveats finding.Caveats `json:"caveats,omitempty"`
 }
 
 // Row is a protocol under the given settings.

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // advisor advises settings that lengthen a run that was too short.

@@ -5,10 +5,11 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -55,13 +56,13 @@ func (f *Finished) Assess(r *result.Result) {
 		e.Disturbed = true
 	case f.FallingBehind != nil:
 		e.FallingBehind = f.FallingBehind.String()
-		r.AddNotes(note.Unsteady.With(note.Args{DetailMessage: note.FallingBehind(f.FallingBehind)}))
+		r.AddNotes(finding.Note(finding.Unsteady, note.Args{DetailMessage: note.FallingBehind(f.FallingBehind)}))
 	case r.ChangesOverTime() && !r.Outcome().Has(outcome.NotSteady): // Only a backlog that no phase explains is unplanned.
 		e.Disturbed = true
 		combinePhaseIntervals(r)
 	case f.Plan.latencyDrifts(&f.Snapshot) && !e.Backlog.Grows && longerHelps:
 		e.Drifts = true
-		r.AddNotes(note.Unsteady.With(note.Args{Detail: e.Reason(), Changes: a.orAutomatic(nil)}))
+		r.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: e.Reason(), Changes: a.orAutomatic(nil)}))
 	case e.Steadiness() != 0:
 		f.noteUnsteady(r, a)
 		f.noteBeforeStart(r, a)
@@ -75,7 +76,7 @@ func (f *Finished) Assess(r *result.Result) {
 		r.Confidence.Withdraw()
 	}
 	if r.Verdict == result.VerdictOK && r.WindowNS > 0 && ended(r) == 0 && longerHelps {
-		r.AddNotes(note.NothingCommitted.With(note.Args{Changes: a.firstCommits()}))
+		r.AddNotes(finding.Note(finding.NothingCommitted, note.Args{Changes: a.firstCommits()}))
 	}
 }
 
@@ -86,7 +87,7 @@ func (f *Finished) AssessPrecision(r *result.Result) {
 		if !r.Outcome().Has(outcome.NotSteady | outcome.FallsBehind) { // otherwise the advice for a steady state takes precedence
 			args.Changes = f.advisor(r).precise(r)
 		}
-		r.AddNotes(note.PrecisionMissed.With(args))
+		r.AddNotes(finding.Note(finding.PrecisionMissed, args))
 	}
 }
 
@@ -113,13 +114,13 @@ func (f *Finished) noteUnsteady(r *result.Result, a advisor) {
 	if r.ChangesOverTime() { // The phases decide its length.
 		args.Changes = nil
 	}
-	r.AddNotes(note.Unsteady.With(args))
+	r.AddNotes(finding.Note(finding.Unsteady, args))
 }
 
 // noteBeforeStart warns of a window that opened while the clients of a closed loop were still starting.
 func (f *Finished) noteBeforeStart(r *result.Result, a advisor) {
 	if !f.Plan.OpenLoop && a.warmup < f.Plan.StartSpread {
-		r.AddNotes(note.WarmupBeforeStart.With(note.Args{Duration: a.warmup, Limit: f.Plan.StartSpread, Changes: a.lengthsFor(0)}))
+		r.AddNotes(finding.Note(finding.WarmupBeforeStart, note.Args{Duration: a.warmup, Limit: f.Plan.StartSpread, Changes: a.lengthsFor(0)}))
 	}
 }
 
@@ -129,12 +130,12 @@ func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 	const classMargin = 3
 	switch rare := f.Snapshot.Window.rareClass(); {
 	case f.Snapshot.shortWarmup():
-		r.AddNotes(note.WarmupTooShort.With(note.Args{Duration: a.warmup, Changes: a.steady(0)}))
+		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Subject: note.Warmup, Duration: a.warmup, Changes: a.steady(0)}))
 	case a.window/shortWindowAges < a.age:
-		r.AddNotes(note.WindowTooShort.With(note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())}))
+		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())}))
 	case rare >= 0 && len(r.Classes) > 1:
 		n := f.Snapshot.Window.ByClass[rare]
-		r.AddNotes(note.RareClass.With(note.Args{
+		r.AddNotes(finding.Note(finding.RareClass, note.Args{
 			Subject: r.Classes[rare].Name, Count: n, Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
 		}))
 	}

@@ -3,9 +3,9 @@ package steady
 import (
 	"math"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Backlog describes the requests that are in progress when a window ends.

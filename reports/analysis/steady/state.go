@@ -4,11 +4,12 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // State is the outcome of a run, or of runs that differ only in their seeds, with its evidence.
@@ -91,12 +92,10 @@ func (s State) Stuck() bool {
 	return s.Has(outcome.Unstable) || s.Has(outcome.TooShort) && ended(s.Evidence) >= metric.ConclusiveRounds*uint64(s.Evidence.Settings().Clients)
 }
 
-// NoteKinds are the kinds of the notes that give the reason for the state of a run.
-var NoteKinds = []note.Kind{note.Unsteady, note.WarmupTooShort, note.WindowTooShort}
-
+// remedyOf returns the advice of the first note that gives the reason for the state of a run.
 func remedyOf(runs []*result.Result) note.Changes {
 	for _, r := range runs {
-		if n, found := note.Find(r.NoteDetails, NoteKinds...); found && n.Args.Changes != nil {
+		if n, found := note.Find(r.NoteDetails, finding.Unsteady, finding.ShortWindow); found && n.Args.Changes != nil {
 			return n.Args.Changes
 		}
 	}

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/outcome"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // runOf returns a run in the state that a letter stands for.
@@ -14,7 +15,7 @@ func runOf(letter rune) *result.Result {
 	r := &result.Result{Spec: []byte(`{"clients":10}`), Verdict: result.VerdictOK, Committed: 400, WindowNS: 100}
 	switch letter {
 	case 'w':
-		r.AddNotes(note.WindowTooShort.Note())
+		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{}))
 	case 'u':
 		r.Evidence().Drifts = true
 	case 't':

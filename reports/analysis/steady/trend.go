@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/result/note"
 )
 
 // Transient is a first part of the window whose mean differs from that of the rest.

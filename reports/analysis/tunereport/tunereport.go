@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/reportjson"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/txnproto/history"
 )
 
@@ -33,7 +33,7 @@ type Report struct {
 	Leads       []Lead   `json:"leads,omitempty"` // the comparison of the two best tuned protocols of each scenario
 	// Caveats are the reasons why the values on fresh seeds cannot be taken at face value. A side is a tuned protocol, or
 	// its default if the name begins with "untuned". Reports before version 0.8 lack them.
-	Caveats caveat.List `json:"caveats" former:"absent"`
+	Caveats finding.Caveats `json:"caveats" former:"absent"`
 	// Facts are the workload, the cluster and the outcome of the checks, in words. They are set since version 0.9.
 	Facts []string `json:"facts,omitempty"`
 }
@@ -250,7 +250,7 @@ func (r *Report) LeadIn(scenario string) Lead {
 }
 
 // AddCaveats adds those caveats of a scenario that the report does not have yet.
-func (r *Report) AddCaveats(scenario string, caveats caveat.List) {
+func (r *Report) AddCaveats(scenario string, caveats finding.Caveats) {
 	for _, c := range caveats.In(scenario) {
 		if !r.Caveats.Contains(c) {
 			r.Caveats = append(r.Caveats, c)
@@ -259,8 +259,8 @@ func (r *Report) AddCaveats(scenario string, caveats caveat.List) {
 }
 
 // CaveatsIn returns the caveats of a scenario, without their scope.
-func (r *Report) CaveatsIn(scenario string) caveat.List {
-	return slices.DeleteFunc(slices.Clone(r.Caveats), func(c caveat.Caveat) bool { return c.Scope != scenario }).In("")
+func (r *Report) CaveatsIn(scenario string) finding.Caveats {
+	return slices.DeleteFunc(slices.Clone(r.Caveats), func(c finding.Caveat) bool { return c.Scope != scenario }).In("")
 }
 
 // WriteJSON writes the report as indented JSON.

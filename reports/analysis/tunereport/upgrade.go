@@ -1,10 +1,10 @@
 package tunereport
 
 import (
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 )
 
 // upgrade completes a report from before release 0.8 with what its release derived when it showed the report: lost
@@ -13,10 +13,10 @@ func (r *Report) upgrade() {
 	if r.Caveats != nil {
 		return
 	}
-	r.Caveats = caveat.List{}
+	r.Caveats = finding.Caveats{}
 	for _, b := range r.Best {
 		if b.Lost >= runset.MaxExtraLoss {
-			r.AddCaveats(b.Scenario, caveat.List{{Kind: caveat.GivenUp, Side: b.Label(), Value: b.Lost}})
+			r.AddCaveats(b.Scenario, finding.Caveats{{Kind: finding.GivenUp, Side: b.Label(), Value: b.Lost}})
 		}
 		for i, e := range b.Effects {
 			const maxDegrees = 1000 // bounds the work for a damaged report

@@ -7,14 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
@@ -37,8 +36,8 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	all := rank.Arrange(by, runset.WithoutPredictions(results))
 	ranked := all.Applicable()
-	found := findings.Writer{Wording: t.Wording}.Of(rank.Arrange(by, results)).Beside(caveat.Failed)
-	critical, others := found.Lines(note.SeverityDetail)
+	found := findings.Writer{Wording: t.Wording}.Of(rank.Arrange(by, results)).Beside(finding.Failed)
+	critical, others := found.Lines(finding.Detail)
 	_, err := io.WriteString(w, prose.Sections(
 		heading, t.Sentences(critical), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettingLines(all, t.Width), verdicts+t.Sentences(others),
 		ranktext.OptimaText(ranked.Choice(), t.Width), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),

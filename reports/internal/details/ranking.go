@@ -11,6 +11,7 @@ import (
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
+	"interleave/reports/result/note"
 )
 
 // rankingTable shows the value of every variant in every configuration, unless the ranking is by
@@ -44,8 +45,8 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 		}
 	}
 	notes := []string{"best: significant lead; shared: shares the lead; weaker: " + ranktext.WeakerHeading}
-	for _, note := range ranktext.SeedAdvice(c, nil) {
-		notes = append(notes, strings.ReplaceAll(note, "`", ""))
+	for _, text := range note.Texts(c.SeedAdvice()) {
+		notes = append(notes, strings.ReplaceAll(text, "`", ""))
 	}
 	return p.Titled(ranktext.RankedBy(c.By), g, notes...)
 }

@@ -5,10 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/regress"
+	"interleave/reports/finding"
 	"interleave/reports/render/label"
 	"interleave/reports/render/suggest"
 	"interleave/reports/result"
@@ -63,9 +62,9 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		case regress.NewAnomaly:
 			t.what = ": " + strings.Join(f.Anomalies, ", ")
 		case regress.Untestable:
-			t.what = ": these runs cannot rule out a regression (" + f.Reason.Finding + ")"
+			t.what = ": these runs cannot rule out a regression (" + string(f.Reason.Finding) + ")"
 		case regress.DifferentWork, regress.BecameUnstable, regress.Weakened:
-			t.what = ": " + strings.TrimSuffix(slices.Concat(v.writer().OfCaveats(caveat.List{f.Caveat}).Lines(note.SeverityWarning))[0], ".")
+			t.what = ": " + strings.TrimSuffix(slices.Concat(v.writer().OfCaveats(finding.Caveats{f.Caveat}).Lines(finding.Warning))[0], ".")
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:

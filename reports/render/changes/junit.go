@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/regress"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 )
 
@@ -57,7 +57,7 @@ func (v View) JUnit(exact bool) (string, error) {
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(note.SeverityWarning)), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
+	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(finding.Warning)), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
 	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(v.doubts())
 	for _, run := range rep.Runs {

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/regress"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 )
 
@@ -79,10 +79,10 @@ func (v View) Brief(limit int) string {
 		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
 	}
 	if limit > 1 {
-		_, warnings := v.Qualifications().Lines(note.SeverityWarning)
+		_, warnings := v.Qualifications().Lines(finding.Warning)
 		lines = append(lines, warnings...)
 	} else {
-		lines = append(lines, strings.Join(v.Qualifications().Footnotes(note.SeverityWarning), " · "))
+		lines = append(lines, strings.Join(v.Qualifications().Footnotes(finding.Warning), " · "))
 	}
 	return b.String() + v.paragraphs(append(lines, v.noRegression()))
 }

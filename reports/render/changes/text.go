@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/suggest"
 )
@@ -80,7 +80,7 @@ func (v View) explanation(f findingText) (text string) {
 // identical. Critical findings come first.
 func (v View) introduction() []string {
 	rep := v.Report
-	lines, _ := v.Qualifications().Lines(note.SeverityWarning)
+	lines, _ := v.Qualifications().Lines(finding.Warning)
 	if old, new := rep.Commits[0], rep.Commits[1]; old != new && old != "" && new != "" {
 		lines = append(lines, "commits: "+shortCommit(old)+" → "+shortCommit(new))
 	}
@@ -131,7 +131,7 @@ func tableHeading(rep *regress.Report) string {
 
 // certainty states the losses that do not affect the verdict, and the significance level and the power of the tests.
 func (v View) certainty() []string {
-	_, warnings := v.Qualifications().Lines(note.SeverityWarning)
+	_, warnings := v.Qualifications().Lines(finding.Warning)
 	lines := append(v.loadChanges(len(v.Changed)), warnings...)
 	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
 	if v.Comparable() && v.Tests > 0 {

@@ -3,9 +3,9 @@ package charts
 import (
 	"strings"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/label"
 	"interleave/reports/render/overview"
@@ -57,7 +57,7 @@ func (s *Set) chart(p *panel, figure []panel, m *measure, width float64, sharesY
 		c.notes = append(c.notes, "The axis of "+label.InSentence(m.name)+" is linear, because not all values are positive")
 	}
 	if anyVariant(m.marksUnsteady, p.confs...) {
-		c.subject.drawn = append(c.subject.drawn, caveat.Unsteady)
+		c.subject.drawn = append(c.subject.drawn, finding.Unsteady)
 	}
 	return c
 }

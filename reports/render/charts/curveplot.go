@@ -8,12 +8,13 @@ import (
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/dimension"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/plot"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/seriesstyle"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // curvePlot draws one latency of a loadPanel against throughput.
@@ -250,11 +251,11 @@ func (p *loadPanel) exclusionText(at *loadPoint) string {
 	case at.excluded == result.LoadCondition:
 		return "does not meet " + p.condition
 	case at.variant == nil: // a search stores no more than that
-		return caveattext.Mark(caveat.Unstable)
+		return finding.Mark(finding.Unstable)
 	case at.state.Failure == nil && !at.state.BacklogGrows():
 		return "saturated"
 	default:
-		return caveattext.Mark(caveat.OfState(at.state))
+		return finding.Mark(caveat.OfState(at.state))
 	}
 }
 
@@ -265,7 +266,7 @@ func (p *loadPanel) allRising() bool {
 
 // footnotes explains the symbols that the panel uses, and what it leaves out. drawn has the kinds of caveat that the
 // symbols stand for.
-func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
+func (p *loadPanel) footnotes() (notes []string, drawn []note.Kind) {
 	var crosses []string
 	var ringed, rising bool
 	omitted := 0
@@ -276,7 +277,7 @@ func (p *loadPanel) footnotes() (notes []string, drawn []caveat.Kind) {
 		}
 		for _, at := range p.measurements(c) {
 			if at.unsteady() {
-				drawn = append(drawn, caveat.Unsteady)
+				drawn = append(drawn, finding.Unsteady)
 			}
 			if at.state.BacklogGrows() && at.plottable() && !p.searched {
 				drawn = append(drawn, caveat.OfState(at.state))

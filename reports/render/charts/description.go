@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/caption"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
@@ -26,13 +25,13 @@ func (c *Chart) Description() caption.Caption {
 	if values := c.Caption(); values != "" && (values != "zipfian keys" || !strings.Contains(c.shows, "Zipfian")) {
 		d.Sentences[0] = strings.TrimSuffix(d.Sentences[0], ".") + ", for " + values
 	}
-	d.Notes = slices.Concat(slices.Concat(found.Sentences(note.SeverityInfo)), c.captionOnly, c.remarks, c.subject.measurements().Machines())
+	d.Notes = slices.Concat(slices.Concat(found.Sentences(finding.Info)), c.captionOnly, c.remarks, c.subject.measurements().Machines())
 	// The reader must learn what invalidates the figure, but has no use for the remedy.
 	grave := slices.DeleteFunc(found, func(f findings.Finding) bool {
-		explainsMark := slices.ContainsFunc(caveats, func(c caveat.Caveat) bool { return isUnfair(c) && string(c.Kind) == f.Kind })
-		return f.Severity < note.SeverityCritical && !explainsMark
+		explainsMark := slices.ContainsFunc(caveats, func(c finding.Caveat) bool { return isUnfair(c) && c.Kind == f.Kind })
+		return f.Severity < finding.Critical && !explainsMark
 	})
-	d.Sentences = append(d.Sentences, grave.Footnotes(note.SeverityInfo)...)
+	d.Sentences = append(d.Sentences, grave.Footnotes(finding.Info)...)
 	if c.facts != nil {
 		d.Sentences = append(d.Sentences, "Settings: "+strings.Join(c.facts, "; "))
 	}
@@ -57,7 +56,7 @@ func (s *Set) sharedFacts() (setup string, all []string) {
 }
 
 // findings returns those of the runs shown, which have the given caveats, and of their comparison.
-func (s *subject) findings(caveats caveat.List) findings.List {
+func (s *subject) findings(caveats finding.Caveats) findings.List {
 	var w findings.Writer
 	if s.set == nil {
 		return w.OfCaveats(caveats)

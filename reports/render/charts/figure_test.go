@@ -8,13 +8,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
+	"interleave/reports/finding"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/overview"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 var textElement = regexp.MustCompile(`>([^<]*)</text>`)
@@ -178,7 +179,7 @@ func TestCaptionsGiveNoAdvice(t *testing.T) {
 func TestCaptionsCanBeCited(t *testing.T) {
 	runs := []*reports.Result{fake.Point("occ", `"workload":"ycsb","mix":"b"`, 1, 100, 1), fake.Point("2pl", `"workload":"ycsb","mix":"b"`, 1, 9000, 1)}
 	runs[0].Version, runs[1].Version = "0.9.0", "0.9.0"
-	runs[0].AddNotes(note.DesignDeparture.With(note.Args{Protocol: "occ", Detail: "validates per shard"}))
+	runs[0].AddNotes(finding.Note(finding.DesignDeparture, note.Args{Protocol: "occ", Detail: "validates per shard"}))
 	got := fmt.Sprint(ForPaper(overview.New(runs)).Throughput(nil).Description())
 	for _, want := range []string{"simulated", "Interleave 0.9.0", "95% reads", "The model of `occ` validates per shard"} {
 		if !strings.Contains(got, want) {

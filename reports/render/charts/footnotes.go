@@ -3,14 +3,13 @@ package charts
 import (
 	"slices"
 
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
+	"interleave/reports/result/note"
 )
 
 // footnoteColumns is the number of characters that fit the width of a chart.
@@ -22,13 +21,13 @@ type subject struct {
 	set     *Set
 	metrics []rank.By
 	confs   []*configuration // each has some or all of the variants of one of the set's configurations
-	drawn   []caveat.Kind    // the kinds for which the picture has marks of its own
-	stored  caveat.List      // those of a search, whose report has no runs to derive them from
+	drawn   []note.Kind      // the kinds for which the picture has marks of its own
+	stored  finding.Caveats  // those of a search, whose report has no runs to derive them from
 }
 
 // showing returns c as a chart that compares the variants of confs by a metric. Every chart of a Set passes through it.
 func (s *Set) showing(c Chart, by rank.By, confs ...*configuration) Chart {
-	c.subject = subject{set: s, metrics: []rank.By{by}, confs: confs, drawn: []caveat.Kind{caveat.Weaker}}
+	c.subject = subject{set: s, metrics: []rank.By{by}, confs: confs, drawn: []note.Kind{finding.Weaker}}
 	c.width = s.width
 	c.captions, c.weak = s.captions, anyVariant(isWeak, confs...)
 	if anyVariant(isAtPeak, confs...) && c.Kind != "load-curve" {
@@ -39,7 +38,7 @@ func (s *Set) showing(c Chart, by rank.By, confs ...*configuration) Chart {
 
 // caveats returns those of the variants shown, and the number of their configurations. The rivals of a variant are all
 // others of its configuration, since the other charts of a group invite the same comparison.
-func (s *subject) caveats() (all caveat.List, configurations int) {
+func (s *subject) caveats() (all finding.Caveats, configurations int) {
 	var confs []*configuration
 	shown := map[*configuration][]string{}
 	for _, v := range variantsIn(s.confs...) {
@@ -55,7 +54,7 @@ func (s *subject) caveats() (all caveat.List, configurations int) {
 	for _, conf := range confs {
 		for _, by := range s.metrics {
 			found := s.set.caveatsIn(conf, by)
-			all = append(all, slices.DeleteFunc(found, func(c caveat.Caveat) bool { return !slices.Contains(shown[conf], c.Side) })...)
+			all = append(all, slices.DeleteFunc(found, func(c finding.Caveat) bool { return !slices.Contains(shown[conf], c.Side) })...)
 		}
 	}
 	return append(all, s.stored...).Without(s.drawn...), len(confs)
@@ -66,7 +65,7 @@ func (s *subject) caveats() (all caveat.List, configurations int) {
 const unfairMark, unfairNote = "†", unfairMark + " not a like-for-like comparison"
 
 // unfairSides returns the names that get the unfairMark.
-func unfairSides(caveats caveat.List) map[string]bool {
+func unfairSides(caveats finding.Caveats) map[string]bool {
 	sides := map[string]bool{}
 	for _, c := range caveats {
 		if isUnfair(c) {
@@ -76,8 +75,8 @@ func unfairSides(caveats caveat.List) map[string]bool {
 	return sides
 }
 
-func isUnfair(c caveat.Caveat) bool {
-	return c.OtherWork() || slices.Contains([]caveat.Kind{caveat.Failed, caveat.Unstable, caveat.NoPeak}, c.Kind)
+func isUnfair(c finding.Caveat) bool {
+	return c.OtherWork() || slices.Contains([]note.Kind{finding.Failed, finding.Unstable, finding.NoPeak}, c.Kind)
 }
 
 // unfairIn returns the unfairSides of a configuration. A page marks none, because its caveats are beside the charts.
@@ -98,7 +97,7 @@ func marked(name string, unfair bool) string {
 
 // caveatsIn compares the variants of a configuration, under the names that a legend has for them. Predictions are
 // compared only with each other.
-func (s *Set) caveatsIn(conf *configuration, by rank.By) caveat.List {
+func (s *Set) caveatsIn(conf *configuration, by rank.By) finding.Caveats {
 	var judged, predicted rank.Configuration
 	for _, v := range variantsIn(conf) {
 		rivals := &judged
@@ -118,18 +117,18 @@ func (s *Set) caveatsIn(conf *configuration, by rank.By) caveat.List {
 func (c *Chart) Footnotes() []string {
 	var lines []string
 	caveats, configurations := c.subject.caveats()
-	for _, same := range caveattext.Stated(caveats) {
-		lines = append(lines, footnotes(same)[0]+where(same, configurations))
+	for _, f := range finding.Collect(caveats, nil, finding.Context{}) {
+		lines = append(lines, footnotes(f.Caveats)[0]+where(f.Caveats, configurations))
 	}
 	return slices.Concat(lines, c.subject.disturbances(), c.Explanations())
 }
 
-func footnotes(caveats caveat.List) []string {
-	return findings.Writer{}.OfCaveats(caveats).Footnotes(note.SeverityWarning)
+func footnotes(caveats finding.Caveats) []string {
+	return findings.Writer{}.OfCaveats(caveats).Footnotes(finding.Warning)
 }
 
 // where restricts a footnote to the configurations in which its caveats hold, unless they hold in all.
-func where(caveats caveat.List, configurations int) string {
+func where(caveats finding.Caveats, configurations int) string {
 	switch scopes := caveats.ScopeCount(); {
 	case scopes >= configurations:
 		return ""
@@ -147,8 +146,8 @@ func (c *Chart) Explanations() []string {
 	if c.weak {
 		lines = append(lines, "* "+ranktext.WeakerHeading)
 	}
-	if slices.Contains(c.subject.drawn, caveat.Unsteady) {
-		lines = append(lines, prose.UnsteadyMark+" "+caveattext.Mark(caveat.Unsteady))
+	if slices.Contains(c.subject.drawn, finding.Unsteady) {
+		lines = append(lines, prose.UnsteadyMark+" "+finding.Mark(finding.Unsteady))
 	}
 	lines = append(lines, c.notes...)
 	if c.Note != "" {

@@ -6,11 +6,10 @@ import (
 
 	"interleave/internal/base/units"
 	"interleave/reports"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/plot"
@@ -200,7 +199,7 @@ func (m *measure) tooltip(v *overview.Entry, under string) string {
 		text += " ± " + m.halfText(value.Half)
 	}
 	if m.unsteady(v) {
-		text += " (" + caveattext.Mark(caveat.Unsteady) + ")"
+		text += " (" + finding.Mark(finding.Unsteady) + ")"
 	}
 	return text
 }

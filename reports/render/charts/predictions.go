@@ -4,12 +4,13 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/runtext"
 	"interleave/reports/render/seriesstyle"
+	"interleave/reports/result/note"
 )
 
 // predictions maps the name of each measured series to that of its prediction. It is nil unless all series are in such
@@ -71,9 +72,9 @@ func (s *subject) disturbances() []string {
 	const few = 3
 	found := findings.Writer{}.OfRuns(s.measurements().Set, nil)
 	ofSettings := func(f findings.Finding) bool {
-		return f.Note.Kind == "" || f.Note.Category == note.Caveat || f.Note.Category == note.Ignored
+		return f.Note.Category == "" || f.Note.Category == note.Caveat || f.Note.Category == note.Ignored
 	}
-	all := slices.Concat(slices.DeleteFunc(found, ofSettings).Sentences(note.SeverityWarning))
+	all := slices.Concat(slices.DeleteFunc(found, ofSettings).Sentences(finding.Warning))
 	if len(all) > few+1 {
 		return append(all[:few], itoa(len(all)-few)+" more notes are in the caption")
 	}

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/reports/analysis/percentile"
+	"interleave/reports/finding"
 	"interleave/reports/render/overview"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 // measuredCharts returns a line chart, a load curve and a CDF of one protocol, whose measurements have the given notes.
@@ -55,7 +56,7 @@ func TestOneStyleForEachKind(t *testing.T) {
 }
 
 func TestNotesOfAMeasurementReachItsFigures(t *testing.T) {
-	for _, notes := range [][]note.Note{nil, {note.MachineBusy.Note()}} {
+	for _, notes := range [][]note.Note{nil, {finding.Note(finding.MachineBusy, note.Args{})}} {
 		for kind, c := range measuredCharts(t, notes...) {
 			figure, height := c.Figure()
 			for _, text := range []string{figure.SVG(c.Width(), height, ""), fmt.Sprint(c.Description().Notes), fmt.Sprint(c.Footnotes())} {

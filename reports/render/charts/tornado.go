@@ -8,8 +8,8 @@ import (
 
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/rng"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/sensreport"
+	"interleave/reports/finding"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/label"
 	"interleave/reports/render/senstext"
@@ -97,7 +97,7 @@ func tornado(kind string, r *sensreport.Report, q *sensreport.Question) Chart {
 	if !q.HasMargin() {
 		c.notes = []string{"A protocol is not ranked under the given settings, so margins are not ratios"}
 	}
-	unfair := unfairSides(slices.DeleteFunc(slices.Clone(q.Caveats), func(c caveat.Caveat) bool { return c.Scope != "" }))
+	unfair := unfairSides(slices.DeleteFunc(slices.Clone(q.Caveats), func(c finding.Caveat) bool { return c.Scope != "" }))
 	nameOf := func(side string) string { return marked(label.Series(side), unfair[side]) }
 	axisTitle := "Relative " + r.Title + " of " + nameOf(q.First)
 	if q.Second != "" {
@@ -152,13 +152,13 @@ func (s *swing) label(c *draw.Canvas, x, baseline float64) {
 
 // tornadoCaveats returns the caveats of the two protocols of the margin.
 func tornadoCaveats(q *sensreport.Question) []string {
-	var given, others caveat.List
+	var given, others finding.Caveats
 	for _, c := range q.Caveats { // Those of the ranking come first.
 		switch {
 		case c.Side != q.First && c.Side != q.Second:
 		case c.Scope == "":
 			given = append(given, c)
-		case !slices.ContainsFunc(given, func(g caveat.Caveat) bool { return g.Kind == c.Kind && g.Side == c.Side }):
+		case !slices.ContainsFunc(given, func(g finding.Caveat) bool { return g.Kind == c.Kind && g.Side == c.Side }):
 			others = append(others, c)
 		}
 	}

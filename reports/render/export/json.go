@@ -5,9 +5,9 @@ import (
 	"io"
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -31,7 +31,7 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 		} else {
 			file.Missing = results[0].Missing()
 		}
-		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(note.SeverityInfo) {
+		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(finding.Info) {
 			file.Findings = append(file.Findings, result.Finding{Kind: f.Kind, Severity: f.Severity.String(), Scope: f.Scope, Remedy: f.Remedy, Text: prose.Breakable(f.Text)})
 		}
 	}

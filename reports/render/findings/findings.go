@@ -1,5 +1,5 @@
-// Package findings makes the one list of all that qualifies the answer of a comparison: its caveats, the notes of its runs,
-// and the remarks on its ranking.
+// Package findings gathers the caveats and the notes of a comparison into one list, and words that list for the outputs.
+// Package finding defines the kinds, and decides their severities.
 //
 // An output passes the lowest severity that it shows to [List.Lines] or [List.Sentences], and puts the critical findings in
 // its headline. A new kind therefore reaches every output without a change to any.
@@ -12,20 +12,17 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
+	"interleave/reports/result/note"
 )
 
-// Finding is one statement about a comparison.
+// Finding is one statement about a comparison, with its wording.
 type Finding struct {
-	Kind     string // that of a caveat, of a note, or one of Kinds
-	Severity note.Severity
-	Scope    []string     // the rows that it is about, or nil for the whole comparison
-	Remedy   note.Changes // the settings that would remove it, if they are known
-	Text     string       // includes the scope and the remedy; names may be in backquotes
-	Note     note.Note    // set if it is a note
+	finding.Finding
+	Scope  []string     // the rows that it is about, or nil for the whole comparison
+	Remedy note.Changes // the settings that would remove it, if they are known
+	Text   string       // includes the scope and the remedy; names may be in backquotes
 
 	// advice ends a sentence with the remedy. It is set for the caveats of a sweep, which has too many to state each in full.
 	advice     string
@@ -49,7 +46,7 @@ var departureEffects = map[note.Effect]string{
 type List []Finding
 
 // From returns the findings of at least a severity, the most serious first.
-func (l List) From(lowest note.Severity) List {
+func (l List) From(lowest finding.Severity) List {
 	l = slices.DeleteFunc(slices.Clone(l), func(f Finding) bool { return f.Severity < lowest })
 	slices.SortStableFunc(l, func(x, y Finding) int { return cmp.Compare(y.Severity, x.Severity) })
 	return l
@@ -57,27 +54,27 @@ func (l List) From(lowest note.Severity) List {
 
 // Beside returns the list for an output that has a section of its own for some kinds: the failed runs, or the rows with
 // weaker isolation.
-func (l List) Beside(sections ...caveat.Kind) List {
-	return slices.DeleteFunc(slices.Clone(l), func(f Finding) bool { return slices.Contains(sections, caveat.Kind(f.Kind)) })
+func (l List) Beside(sections ...note.Kind) List {
+	return slices.DeleteFunc(slices.Clone(l), func(f Finding) bool { return slices.Contains(sections, f.Kind) })
 }
 
 // Lines words the findings of at least a severity in plain text.
-func (l List) Lines(lowest note.Severity) (headline, others []string) {
+func (l List) Lines(lowest finding.Severity) (headline, others []string) {
 	return l.word(lowest, message.Option("details").String(), func(f *Finding) string { return strings.ReplaceAll(f.Text, "`", "") })
 }
 
 // Sentences is like Lines, for a page or a caption.
-func (l List) Sentences(lowest note.Severity) (headline, others []string) {
+func (l List) Sentences(lowest finding.Severity) (headline, others []string) {
 	return l.word(lowest, "the notes", (*Finding).sentence)
 }
 
 // word is Lines or Sentences. details says where the reader finds what is left out.
-func (l List) word(lowest note.Severity, details string, text func(*Finding) string) (headline, others []string) {
+func (l List) word(lowest finding.Severity, details string, text func(*Finding) string) (headline, others []string) {
 	shown := l.From(lowest)
-	if lowest > note.SeverityDetail {
+	if lowest > finding.Detail {
 		shown = shown.byRemedy()
 	}
-	if lowest > note.SeverityInfo {
+	if lowest > finding.Info {
 		shown = shown.counted(isOfOneProtocol, prose.MaxListed+1, "notes on single protocols", details)
 		shown = shown.counted(isDeparture, 2, "departures from published designs", details)
 	}
@@ -85,7 +82,7 @@ func (l List) word(lowest note.Severity, details string, text func(*Finding) str
 		if more := l.omittedLike(&f, lowest); more > 0 {
 			f.Text += " " + prose.Unbroken("("+strconv.Itoa(more)+" more in "+details+")")
 		}
-		if f.Severity == note.SeverityCritical {
+		if f.Severity == finding.Critical {
 			headline = append(headline, text(&f))
 		} else {
 			others = append(others, text(&f))
@@ -94,10 +91,10 @@ func (l List) word(lowest note.Severity, details string, text func(*Finding) str
 	return headline, others
 }
 
-// omittedLike counts the remarks below a severity for which f stands.
-func (l List) omittedLike(f *Finding, lowest note.Severity) (n int) {
+// omittedLike counts the notes below a severity for which f stands.
+func (l List) omittedLike(f *Finding, lowest finding.Severity) (n int) {
 	for i := range l {
-		if isRemark(f.Note) && l[i].Kind == f.Kind && l[i].Severity < lowest {
+		if f.Note.VariesByRun() && l[i].Note.Kind == f.Kind && l[i].Severity < lowest {
 			n++
 		}
 	}
@@ -119,7 +116,7 @@ func (l List) byRemedy() (joined List) {
 	for i := range joined {
 		switch first := &joined[i]; {
 		case also[i] == nil:
-		case first.advice != "" && first.Severity < note.SeverityCritical:
+		case first.advice != "" && first.Severity < finding.Critical:
 			first.Text = prose.Capitalized(append(List{*first}, also[i]...).marks()) + first.advice + "."
 		default:
 			first.Text = strings.TrimSuffix(first.Text, ".") + ". That also remedies: " + also[i].marks() + "."
@@ -132,12 +129,12 @@ func (l List) byRemedy() (joined List) {
 func (l List) marks() string {
 	var all []string
 	for _, f := range l {
-		all = append(all, strings.TrimSuffix(caveattext.MarkOf(f.Kind)+" (`"+strings.Join(f.Scope, "`, `")+"`)", " (``)"))
+		all = append(all, strings.TrimSuffix(finding.Mark(f.Kind)+" (`"+strings.Join(f.Scope, "`, `")+"`)", " (``)"))
 	}
 	return strings.Join(all, "; ")
 }
 
-func isDeparture(f Finding) bool { return f.Note.Kind == note.DesignDeparture }
+func isDeparture(f Finding) bool { return f.Note.Kind == finding.DesignDeparture }
 
 // isOfOneProtocol reports whether f is a note that describes one protocol, and does not say that its values are wrong.
 func isOfOneProtocol(f Finding) bool {
@@ -162,17 +159,17 @@ func (l List) counted(selects func(Finding) bool, least int, what, details strin
 }
 
 // Footnotes returns a short line for each finding of at least a severity, as in "Gave up: occ (class long), to".
-func (l List) Footnotes(lowest note.Severity) (lines []string) {
+func (l List) Footnotes(lowest finding.Severity) (lines []string) {
 	for _, f := range l.From(lowest) {
-		lines = append(lines, strings.TrimSuffix(prose.Capitalized(caveattext.MarkOf(f.Kind))+": "+strings.Join(f.Scope, ", "), ": "))
+		lines = append(lines, strings.TrimSuffix(prose.Capitalized(finding.Mark(f.Kind))+": "+strings.Join(f.Scope, ", "), ": "))
 	}
 	return slices.Compact(lines)
 }
 
-// Notes returns the findings that are notes.
+// Notes returns the findings that are notes with a category, which are those on the runs.
 func (l List) Notes() (notes []note.Note) {
 	for _, f := range l {
-		if f.Note.Kind != "" {
+		if f.Note.Category != "" {
 			notes = append(notes, f.Note)
 		}
 	}

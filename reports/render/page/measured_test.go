@@ -5,13 +5,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestErrorsComeFirstAndPredictionsDoNotCompete(t *testing.T) {
 	results := append(fake.Fitted("2pl", "0s", "1ms", 485, 100), fake.Fitted("occ", "0s", "1ms", 300, 200)...)
-	results[1].AddNotes(note.MachineBusy.Note())
+	results[1].AddNotes(finding.Note(finding.MachineBusy, note.Args{}))
 	var b strings.Builder
 	if err := Write(&b, results, nil, About{}); err != nil {
 		t.Fatal(err)

@@ -8,8 +8,8 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/reports/render/suggest"
+	"interleave/reports/result/note"
 )
 
 // Printer wraps and styles text for one output.

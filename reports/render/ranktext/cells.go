@@ -4,11 +4,10 @@ import (
 	"math"
 
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
-	"interleave/reports/render/caveattext"
 	"interleave/reports/render/label"
 	"interleave/reports/render/plot"
 )
@@ -28,7 +27,7 @@ func MarkedCell(s rank.Standing, v *rank.Variant) answer.Cell {
 	case reason != "":
 		cell.Interval, cell.Mark = reason, answer.Warning
 	case v.TooShort():
-		cell.Interval, cell.Mark = caveattext.Mark(caveat.TooShort), answer.Warning
+		cell.Interval, cell.Mark = finding.Mark(finding.TooShort), answer.Warning
 	case v.Value.Known() && v.Value.Half > 0:
 		cell.Interval = IntervalText(v)
 	}

@@ -10,7 +10,7 @@ import (
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
@@ -155,7 +155,7 @@ func (t *conclusionText) outcome() Sentence {
 
 // invalidatedBy returns the clause that names the finding by which a standing is withheld.
 func invalidatedBy(s rank.Standing) string {
-	return ", because the comparison is not valid (" + caveattext.MarkOf(s.Finding) + ")"
+	return ", because the comparison is not valid (" + finding.Mark(s.Finding) + ")"
 }
 
 // exception returns a clause on the configurations in which the outcome would mislead, or "": those in which the sole
@@ -377,7 +377,7 @@ func whyUntested(standings []rank.Standing) string {
 		return "a confidence interval is missing"
 	case everywhere((*rank.Variant).LowerBound):
 		return "a peak is only a lower bound"
-	case everywhere(func(v *rank.Variant) bool { return v.FlatteredBy() != 0 }):
+	case everywhere(func(v *rank.Variant) bool { return v.Bias() != 0 }):
 		return "the best value looks better than its runs are"
 	default:
 		return ""

@@ -5,9 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -161,8 +160,8 @@ func TestTooLittleDataIsNamed(t *testing.T) {
 	} {
 		conclusion := rank.Conclude(rank.ByThroughput, c.results)
 		sentences := Headline(conclusion)
-		for _, same := range caveattext.Stated(CaveatsOf(conclusion).Only(caveat.LowerBound)) {
-			sentences = append(sentences, caveattext.Sentence(same, nil, ""))
+		for _, c := range CaveatsOf(conclusion).Only(finding.LowerBound) {
+			sentences = append(sentences, "Lower bound: "+c.Describe(nil)+".")
 		}
 		if got := ValueText(conclusion.Configurations[0].Variant("occ")) + " " + strings.Join(sentences, " "); got != c.want {
 			t.Errorf("%s\nwant %s", got, c.want)

@@ -6,11 +6,10 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
-	"interleave/reports/render/caveattext"
 	"interleave/reports/render/prose"
 )
 
@@ -35,7 +34,7 @@ func Optima(c *rank.Choice) (t answer.Table) {
 			}
 			cells := append(answer.Cells(name, ValueText(&v)), OptimumCells(c, &v)...)
 			if !v.Serializable() {
-				cells[0].Interval = "(" + caveattext.Mark(caveat.Weaker) + ")"
+				cells[0].Interval = "(" + finding.Mark(finding.Weaker) + ")"
 			}
 			t.Rows = append(t.Rows, answer.Row{Cells: cells})
 		}
@@ -88,7 +87,7 @@ func OptimumCells(c *rank.Choice, v *rank.Variant) []answer.Cell {
 	case o.Outcome == rank.Unlike:
 		return []answer.Cell{{Text: "no winner", Interval: "(other work)", Mark: answer.Warning}, {Text: "–"}}
 	case o.Outcome == rank.Withheld:
-		return []answer.Cell{{Text: "no winner", Interval: "(" + caveattext.MarkOf(o.Finding) + ")", Mark: answer.Warning}, {Text: "–"}}
+		return []answer.Cell{{Text: "no winner", Interval: "(" + finding.Mark(o.Finding) + ")", Mark: answer.Warning}, {Text: "–"}}
 	case o.MayLieBeyond():
 		best.Interval = EdgeMark
 	}
@@ -137,7 +136,7 @@ func valueName(c *rank.Choice, v *rank.Variant) string {
 
 // caveatsBetweenValues returns the caveats that one value of a setting has beside another. Those of a value by itself are
 // among the caveats of its configuration.
-func caveatsBetweenValues(optima []rank.Optimum) (all caveat.List) {
+func caveatsBetweenValues(optima []rank.Optimum) (all finding.Caveats) {
 	for _, o := range optima {
 		// The values of a protocol's parameter are rivals within their configuration already.
 		if !slices.ContainsFunc(o.Top.Point, func(v dimension.Value) bool { return v.Within == "" }) {

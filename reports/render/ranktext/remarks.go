@@ -5,33 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/prose"
-	"interleave/reports/result"
 )
-
-// WithoutDeadline says what goodput means in the runs that have no deadline, or returns nil if there are none.
-func WithoutDeadline(c *rank.Comparison) []string {
-	if c.By.Metric().Name != metric.Goodput || !slices.ContainsFunc(c.Results, func(r *result.Result) bool { return !result.HasDeadlines(r) }) {
-		return nil
-	}
-	return []string{"Without a deadline, goodput counts every commit, however late."}
-}
-
-// SeedAdvice says how to test a metric for which a single run has no confidence interval, or returns nil.
-func SeedAdvice(c *rank.Comparison, wording message.Renderer) []string {
-	single := func(v rank.Variant) bool {
-		return len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known() && !v.Runs[0].Faulted()
-	}
-	if c.By.Default() || !slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool { return slices.ContainsFunc(conf.Variants, single) }) {
-		return nil
-	}
-	seeds := prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
-	return []string{"Some runs have no confidence interval for " + prose.Quoted(c.By.Metric().String()) + "; to test differences, use several seeds (" + seeds + ")."}
-}
 
 // Unavailability states the range of the unavailable time in one sentence, or returns nil without faults other than surges.
 func Unavailability(c *rank.Comparison) []string {

@@ -2,11 +2,10 @@ package ranktext
 
 import (
 	"interleave/internal/base/layout"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 )
 
@@ -63,7 +62,7 @@ func RatioCell(v, base *rank.Variant) string {
 	}
 	text := prose.MarkUnsteady(v.Unsteady() || base.Unsteady(), prose.Ratio(ratio.Mean)+"×")
 	if c, found := v.OtherWork(base); found {
-		return prose.Unbroken(text + " " + caveattext.Mark(c.Kind))
+		return prose.Unbroken(text + " " + finding.Mark(c.Kind))
 	}
 	if ratio.Known() && v.ID != base.ID {
 		text += layout.NoBreak + "±" + prose.Ratio(ratio.Half)
@@ -96,17 +95,17 @@ func ExclusionText(v *rank.Variant) string {
 			return string(verdict)
 		}
 		if v.State().Has(outcome.ShutOut) {
-			return caveattext.Mark(caveat.ShutOut)
+			return finding.Mark(finding.ShutOut)
 		}
-		return caveattext.Mark(caveat.Unstable)
+		return finding.Mark(finding.Unstable)
 	case rank.NoPeak:
-		return caveattext.Mark(caveat.NoPeak)
+		return finding.Mark(finding.NoPeak)
 	case rank.Undefined:
-		return caveattext.Mark(caveat.Undefined)
+		return finding.Mark(finding.Undefined)
 	case rank.NoIsolation, rank.OtherWorkload:
 		return "unranked"
 	case rank.Failed:
-		return caveattext.Mark(caveat.Failed)
+		return finding.Mark(finding.Failed)
 	default:
 		return ""
 	}
@@ -119,7 +118,7 @@ func Disqualification(s rank.Standing, v *rank.Variant) string {
 	}
 	for _, o := range s.Contenders() {
 		if c, found := v.OtherWork(&o); found && o.Ranked() && v.Ranked() {
-			return caveattext.Mark(c.Kind)
+			return finding.Mark(c.Kind)
 		}
 	}
 	return ""

@@ -87,7 +87,7 @@ func whyCensored(lengthNS int64, k *result.Class) string {
 // Hidden says why runs meet no upper bound on a metric, or returns "" if its value decides.
 func Hidden(m metric.Metric, runs ...*result.Result) string {
 	for _, r := range runs {
-		if by := r.Hides(m); by != 0 {
+		if by := r.CensoredBy(m); by != 0 {
 			return Biased(m, r, by)
 		}
 	}

@@ -5,9 +5,8 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/sensreport"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 )
@@ -16,15 +15,15 @@ import (
 func caveatsOf(questions []sensreport.Question, detail Detail) (critical, warnings []string) {
 	var async []string
 	// A sentence describes the first of equally serious cases, and a reversal is what a reader will quote.
-	var ofReversals, others caveat.List
+	var ofReversals, others finding.Caveats
 	for _, q := range questions {
-		all := q.Caveats.Without(caveat.Unstable, caveat.NoPeak)
+		all := q.Caveats.Without(finding.Unstable, finding.NoPeak)
 		for _, row := range q.Ranking {
 			if row.Weaker {
-				all = all.Without(caveat.Weaker)
+				all = all.Without(finding.Weaker)
 			}
 			if row.Asynchronous {
-				all, async = all.Without(caveat.Async), []string{label.AsyncNote}
+				all, async = all.Without(finding.Async), []string{label.AsyncNote}
 			}
 		}
 		for _, c := range all {
@@ -43,6 +42,6 @@ func caveatsOf(questions []sensreport.Question, detail Detail) (critical, warnin
 			}
 		}
 	}
-	critical, warnings = findings.Writer{Wording: detail.Wording}.OfCaveats(slices.Concat(ofReversals, others)).Sentences(note.SeverityWarning)
+	critical, warnings = findings.Writer{Wording: detail.Wording}.OfCaveats(slices.Concat(ofReversals, others)).Sentences(finding.Warning)
 	return critical, append(warnings, async...)
 }

@@ -8,8 +8,8 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/names"
-	"interleave/internal/base/note"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Command identifies a command that presents results.

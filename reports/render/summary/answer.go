@@ -6,10 +6,10 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
@@ -50,7 +50,7 @@ func Answer(v *rank.View, wording message.Renderer) answer.Answer {
 	if !t.hasAllMetrics() && t.others != nil {
 		a.TradeOff = ranktext.TradeOff(t.Conclusion(), t.others)
 	}
-	a.Critical, a.Caveats = s.find(t.caveats()...).found.Sentences(note.SeverityWarning)
+	a.Critical, a.Caveats = s.find(t.caveats()...).found.Sentences(finding.Warning)
 	if worst, in := c.WorstStarvation(); in != nil && len(worst.Run.Classes) > 1 && !worst.Unremarkable() {
 		sentences = append(sentences, prose.BindUnits(ranktext.WorstStarvation(c))+".") // The table does not name the class.
 	}

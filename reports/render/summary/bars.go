@@ -7,11 +7,10 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/peakload"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
@@ -276,7 +275,7 @@ func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
 	}
 	top, mark, best := &s.Contenders()[0], ranktext.Disqualification(s, v), s.Best()
 	// A value that is too low is no baseline for one that is not.
-	alike := top.Ranked() && s.Outcome != rank.Unlike && s.Outcome != rank.Withheld && !v.Unlike(top) && (top.FlatteredBy() == 0 || v.FlatteredBy() != 0)
+	alike := top.Ranked() && s.Outcome != rank.Unlike && s.Outcome != rank.Withheld && !v.Unlike(top) && (top.Bias() == 0 || v.Bias() != 0)
 	if w.vsFirst && v.Valid() { // other conditions are meant to be other work
 		top, mark, best, alike = &s.Variants[0], "", "", s.Variants[0].Valid()
 	}
@@ -284,7 +283,7 @@ func (w *columns) relativeCell(v *rank.Variant, s rank.Standing) string {
 	case mark != "":
 		return w.style.Bad(mark)
 	case v.TooShort():
-		return w.style.Wait(caveattext.Mark(caveat.TooShort))
+		return w.style.Wait(finding.Mark(finding.TooShort))
 	case v.Name == best:
 		return w.style.Good("best")
 	case alike && top.Value.Mean > 0 && v.Value.Mean >= 0:

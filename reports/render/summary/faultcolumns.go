@@ -8,7 +8,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
@@ -76,7 +76,7 @@ func (s *screen) rateCells(v *rank.Variant) (mean, half string) {
 // overheadCells describes the seeds that collapsed.
 func overheadCells(v *rank.Variant) (mean, half string) {
 	if runs := runset.Unrecovered(v.Runs); runs != nil && runs[0].RecoveryVerdict() == result.Collapsed {
-		mean = prose.Unbroken(caveattext.Overhead(runset.MeanBacklog(runs)))
+		mean = prose.Unbroken(finding.Overhead(runset.MeanBacklog(runs)))
 	}
 	return prose.OrNone(mean), ""
 }

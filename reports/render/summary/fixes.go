@@ -8,13 +8,14 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // WriteFixes writes a table of fixes, best first; all[0] must be the baseline. deadlocking names the
@@ -61,7 +62,7 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	if slices.ContainsFunc(all, func(c rank.Fix) bool { return steady.Of(c.Result).NotSteady() }) {
 		notes.Wrap(prose.UnsteadyMark+": ", "not in steady state.")
 	}
-	if server, found := note.Find(all[0].Result.NoteDetails, note.ModelledServer); found {
+	if server, found := note.Find(all[0].Result.NoteDetails, finding.ModelledServer); found {
 		notes.Lines("", server.Text)
 	}
 	for _, caveat := range fixCaveats(ranked, all[0]) {
@@ -91,8 +92,8 @@ func fixCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
 		}
 	}
 	for _, n := range distinct {
-		if names := fixes[n.Text]; len(names) < len(all) {
-			n.Text = n.For(strings.Join(names, ", "))
+		if names := fixes[n.Text]; len(names) < len(all) && n.Kind == finding.Unmodelled {
+			n.Text = "caveat (" + strings.Join(names, ", ") + "): " + n.Args.Detail
 		}
 		texts = append(texts, n.Text)
 	}
@@ -116,7 +117,7 @@ func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Tab
 		}
 		cells := []string{c.Name, correct, prose.MarkUnsteady(steady.Of(r).NotSteady(), units.Rate(r.Throughput)), units.Share(r.AbortRatio), prose.OrDash(r.Committed, units.Time(r.Latency.P99NS))}
 		if failures {
-			failed, _ := note.Find(r.NoteDetails, note.ScriptFailures)
+			failed, _ := note.Find(r.NoteDetails, finding.Errors)
 			cells = append(cells, strconv.FormatUint(failed.Args.Count, 10))
 		}
 		t.Add(cells...)
@@ -126,7 +127,7 @@ func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Tab
 
 func firstScriptError(all []rank.Fix) string {
 	for _, c := range all {
-		if failed, found := note.Find(c.Result.NoteDetails, note.ScriptFailures); found {
+		if failed, found := note.Find(c.Result.NoteDetails, finding.Errors); found {
 			return failed.Args.Detail
 		}
 	}

@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -121,8 +122,8 @@ func TestSweepHasOneLineForEachRemedy(t *testing.T) {
 	runs := fake.Map("ttt", "ttt", "ttt")
 	longer := note.Args{Changes: note.Changes{}.Set("extend", "both")}
 	fake.Unsteady(runs[0])
-	runs[0].AddNotes(note.Unsteady.With(longer))
-	runs[3].AddNotes(note.WindowTooShort.With(longer))
+	runs[0].AddNotes(finding.Note(finding.Unsteady, longer))
+	runs[3].AddNotes(finding.Note(finding.ShortWindow, longer))
 	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2PL`); short window (`TO`); use --extend both." {
 		t.Error(got)
 	}

@@ -5,9 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/metric"
@@ -15,6 +13,7 @@ import (
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
@@ -62,7 +61,7 @@ func LimitsTable(s *loadlimit.Report, width int) string {
 		g.Add(slices.Concat(all.QualifiedLabel(l.Nearest()[0]), carriedCells(l, by), confirmedCells(l, confirmed), passedCells(l, s.Until))...)
 	}
 	p := prose.Printer{Width: width}
-	critical, warnings := findings.Writer{}.Of(rank.AtOwnLoads(limits[0].Load, s.AtLimits())).Beside(caveat.Failed).Lines(note.SeverityWarning)
+	critical, warnings := findings.Writer{}.Of(rank.AtOwnLoads(limits[0].Load, s.AtLimits())).Beside(finding.Failed).Lines(finding.Warning)
 	return p.Sentences(critical) + title + g.Text(width) + p.Sentences(append(method, warnings...))
 }
 

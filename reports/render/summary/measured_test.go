@@ -6,10 +6,11 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestMeasurementStandsAboveItsPrediction(t *testing.T) {
@@ -79,7 +80,7 @@ func TestFittedSettingsAreStatedOnce(t *testing.T) {
 func TestAdviceSuitsAMeasurement(t *testing.T) {
 	pair := fake.Measured("2pl", `"duration":"2s"`, 150, 100)
 	pair[0].WarmupNS, pair[0].WindowNS = 2e8, 18e8
-	pair[0].AddNotes(note.WindowTooShort.With(note.Args{Changes: note.Changes{}.Set("extend", "both").Omit("duration")}))
+	pair[0].AddNotes(finding.Note(finding.ShortWindow, note.Args{Changes: note.Changes{}.Set("extend", "both").Omit("duration")}))
 	var b strings.Builder
 	if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
 		t.Fatal(err)

@@ -7,16 +7,16 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // Narrative is the text of a summary in separate pieces, for the HTML report and the web UI.
@@ -32,7 +32,7 @@ const starvedShown = 20
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
 	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth, Wording: wording})
-	failures, found := s.failures(), findings.Writer{Wording: wording}.Of(c).Beside(caveat.Failed)
+	failures, found := s.failures(), findings.Writer{Wording: wording}.Of(c).Beside(finding.Failed)
 	if measured, _ := runset.Paired(results); measured != nil { // A protocol does not compete with a prediction.
 		results, c = measured, rank.Compare(c.By, measured)
 		s = newScreen(c, s.Printer)
@@ -50,7 +50,7 @@ func Narrate(c *rank.Comparison, results []*result.Result, wording message.Rende
 	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
-	critical, others := slices.DeleteFunc(found, func(f findings.Finding) bool { return f.Note.Kind != "" }).Sentences(note.SeverityWarning)
+	critical, others := slices.DeleteFunc(found, func(f findings.Finding) bool { return f.Note.Category != "" }).Sentences(finding.Warning)
 	n.Headline = slices.Concat(critical, conclusionOf(c), others)
 	if worst := ranktext.WorstStarvation(c); worst != "" {
 		n.Starved = append(n.Starved, strings.Join(append([]string{worst + "."}, ranktext.WhoStarves(c)...), " "))

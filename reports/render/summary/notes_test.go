@@ -31,10 +31,10 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 		{cpu, []int{2, 3}, cpu + " for protocol to"},
 		{cpu, []int{3}, cpu + " for to, seed 2"},
 		{cpu, []int{1, 3}, cpu + " in 2 of 6 runs, such as 2pl, seed 2"},
-		{free, []int{2, 3, 4, 5}, "bias: the timestamp counter is free, which favours protocols to and si; --timestamps oracle adds a round trip"},
+		{free, []int{2, 3, 4, 5}, free + " for protocols to and si"},
 		{free, []int{0, 1, 2, 3, 4, 5}, ""},
-		{storedCoordinatorLog, []int{2, 3}, "bias: coordinator-log commit by default, which favours protocol to; --commit two-phase compares like with like"},
-		{storedImmediateWrites, []int{4, 5}, "bias: a round trip per write handicaps si; try --write-path buffered"},
+		{storedCoordinatorLog, []int{2, 3}, storedCoordinatorLog + " for protocol to"},
+		{storedImmediateWrites, []int{4, 5}, storedImmediateWrites + " for protocol si"},
 		{storedImmediateWrites, []int{0, 1, 2, 3, 4, 5}, ""},
 	} {
 		var results []*result.Result
@@ -71,7 +71,7 @@ func TestFailedRunKeepsTheOtherRunsNotes(t *testing.T) {
 		if err := Write(&b, rank.ByThroughput, results, 120); err != nil {
 			t.Fatal(err)
 		}
-		for note, want := range map[string]int{"is free, which favours protocol rc;": bias, cpu: 1, caveat: 1} {
+		for note, want := range map[string]int{"adds a round trip for protocol rc": bias, cpu: 1, caveat: 1} {
 			if got := strings.Count(b.String(), note); got != want {
 				t.Errorf("%q appears %d times, want %d:\n%s", note, got, want, b.String())
 			}
@@ -107,19 +107,6 @@ func TestOverriddenSettingsAreNamed(t *testing.T) {
 			if named := strings.Contains(text, "Settings that a protocol chooses itself: s "+setting+" "+fixed); named != (fixed != values[0]) {
 				t.Errorf("%s %s beside %s: %s", setting, fixed, values[0], text)
 			}
-		}
-	}
-}
-
-func TestCoordinatorLogIsABiasOnlyBesideTwoPhaseCommit(t *testing.T) {
-	favoured, system := fake.Executed("a", 100, result.Execution{Commit: "coordinator-log"}), fake.Executed("s", 100, result.Execution{})
-	fake.SetNotes(favoured, storedCoordinatorLog)
-	system.FixedSettings = map[string]string{"commit": "default"}
-	for rival, want := range map[*result.Result]bool{
-		fake.Executed("b", 100, result.Execution{Commit: "two-phase"}): true, fake.Executed("b", 100, result.Execution{Commit: result.NoCommitProtocol}): false, system: false,
-	} {
-		if text := summaryLine(t, favoured, rival); strings.Contains(text, "favours protocol a") != want {
-			t.Errorf("want a bias: %v, in %s", want, text)
 		}
 	}
 }
@@ -169,7 +156,7 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 		{notes(""), "Orders per minute: 100 to 400.", "to 500"},
 		{notes("too short", bound), "note: none (no isolation): too short", "note: none:"},
 		{notes(storedImmediateWrites, bound), "guarantees no isolation", "bias:"},
-		{notes(storedImmediateWrites, 1, bound), "handicaps occ;", "and none"},
+		{notes(storedImmediateWrites, 1, bound), "buffered for protocols occ and none", "2pl and"},
 		{notes(storedFreeTimestamps, 0, 1, 2, 3), "guarantees no isolation", "bias:"},
 	} {
 		results := besideUpperBound("2pl", "occ", "to", "mvto")

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
@@ -62,13 +62,13 @@ func newPageTable(s *screen, view *rank.View) *pageTable {
 }
 
 // caveats returns those that only this table's marks need: of rows at different values, and of the leaders in other metrics.
-func (t *pageTable) caveats() (all caveat.List) {
+func (t *pageTable) caveats() (all finding.Caveats) {
 	if t.choice != nil && !t.choice.OfValues {
-		all = slices.DeleteFunc(ranktext.CaveatsOf(t.Conclusion()), func(c caveat.Caveat) bool { return c.Rival == "" })
+		all = slices.DeleteFunc(ranktext.CaveatsOf(t.Conclusion()), func(c finding.Caveat) bool { return c.Rival == "" })
 	}
 	for _, other := range t.others {
 		if other.Leads != nil || other.By == rank.ByStarved { // even a tie can hide that a rare class starves
-			all = append(all, ranktext.CaveatsOf(other).Only(caveat.HiddenGroup)...)
+			all = append(all, ranktext.CaveatsOf(other).Only(finding.HiddenGroup)...)
 		}
 	}
 	return all

@@ -7,18 +7,17 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // screen builds the parts of a summary around its body: the heading, the failures and the remarks.
@@ -35,10 +34,10 @@ func newScreen(c *rank.Comparison, p prose.Printer) *screen {
 }
 
 // find sets the findings, for a layout that describes the failed runs and sets the weaker rows apart.
-func (s *screen) find(more ...caveat.Caveat) *screen {
-	s.found = findings.Writer{Wording: s.Wording}.Of(s.Comparison, more...).Beside(caveat.Failed)
+func (s *screen) find(more ...finding.Caveat) *screen {
+	s.found = findings.Writer{Wording: s.Wording}.Of(s.Comparison, more...).Beside(finding.Failed)
 	if slices.ContainsFunc(s.Rows(), func(v rank.Variant) bool { return v.Serializable() }) { // Otherwise they compete with each other.
-		s.found = s.found.Beside(caveat.Weaker)
+		s.found = s.found.Beside(finding.Weaker)
 	}
 	return s
 }
@@ -50,7 +49,7 @@ func (s *screen) of(c *rank.Comparison, p prose.Printer) *screen {
 
 // heading returns the line of settings, followed by the critical findings.
 func (s *screen) heading(elsewhere ...string) string {
-	critical, _ := s.found.Lines(note.SeverityWarning)
+	critical, _ := s.found.Lines(finding.Warning)
 	return s.settingsLine(elsewhere...) + s.Sentences(critical)
 }
 
@@ -154,7 +153,7 @@ func (s *screen) remarks() string {
 
 // closingRemarks returns the findings that are not in the heading, and the flags that show more.
 func (s *screen) closingRemarks() string {
-	_, warnings := s.found.Lines(note.SeverityWarning)
+	_, warnings := s.found.Lines(finding.Warning)
 	text := s.Sentences(append(followerReadsNote(s.Results), warnings...))
 	last := "JSON: --format json"
 	if worst, in := s.WorstStarvation(); in != nil && worst.Run.Measured == nil && s.Suggest.Accepts("follow") {
@@ -165,9 +164,9 @@ func (s *screen) closingRemarks() string {
 	}
 	text += s.Style.Faint("All tables: --details    HTML report: --html FILE    "+last) + "\n"
 	// If the summary may suggest a setting, the reader of stored results needs the command that takes it.
-	shown := s.found.From(note.SeverityWarning)
+	shown := s.found.From(finding.Warning)
 	mayAdvise := func(f findings.Finding) bool {
-		return f.Remedy != nil || f.Note.Category != note.Departure && caveattext.Mark(caveat.Kind(f.Kind)) == ""
+		return f.Remedy != nil || f.Note.Category != note.Departure && f.Caveats == nil
 	}
 	if !s.Passed() || !s.By.Default() || s.Faulted() || slices.ContainsFunc(shown, mayAdvise) {
 		text += s.RerunLine(shown.Remedies()...)

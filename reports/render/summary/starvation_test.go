@@ -5,10 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
+	"interleave/reports/result/note"
 )
 
 func TestSummaryNamesTheVictimsOfEachProtocol(t *testing.T) {
@@ -54,7 +55,7 @@ func TestUndefinedStarvationHasItsReason(t *testing.T) {
 func TestSeveralDeparturesTakeOneLine(t *testing.T) {
 	r := fake.Run("a", 100, 1)
 	for _, c := range [][2]string{{"is slow", "departure: 2pl is slow"}, {"is old", "2 departures from published designs (2pl): see --details"}} {
-		r.AddNotes(note.DesignDeparture.With(note.Args{Protocol: "2pl", Detail: c[0]}))
+		r.AddNotes(finding.Note(finding.DesignDeparture, note.Args{Protocol: "2pl", Detail: c[0]}))
 		if text := summaryLine(t, r); !strings.Contains(text, c[1]) || strings.Count(text, "departure") != 1 {
 			t.Errorf("want only %q in %s", c[1], text)
 		}

@@ -5,18 +5,17 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/steady"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // maxMissesListed is the maximum number of runs that are named for one threshold.
@@ -46,7 +45,7 @@ func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text st
 	heading, verdict := "MISSED  ", gate.Missed
 	if len(misses) == 0 {
 		// The runs that are only in doubt because others are missing need no line.
-		misses = slices.DeleteFunc(check.Doubts, func(m regress.Judgement) bool { return m.Reason == gate.Reason{Finding: gate.Incomplete} })
+		misses = slices.DeleteFunc(check.Doubts, func(m regress.Judgement) bool { return m.Reason == gate.Reason{Finding: finding.Incomplete} })
 		heading, verdict = "INCONCLUSIVE  ", gate.Inconclusive
 	}
 	if len(misses)+absent == 0 {
@@ -107,17 +106,17 @@ func judgedValue(t metric.Comparison, j regress.Judgement) message.Message {
 		return message.Text("the outcome is " + o.Kind())
 	}
 	if !j.Defined && j.Finding != "" {
-		return message.Text("no value: " + caveattext.MarkOf(j.Finding))
+		return message.Text("no value: " + finding.Mark(j.Finding))
 	}
 	if !j.Defined {
 		return message.Text(t.Metric.FormatUndefined())
 	}
 	text := formatBeside(t, j)
 	switch {
-	case j.Finding == string(caveat.OneSeed):
+	case j.Finding == finding.OneSeed:
 		return message.Sprintf("%s, but that can double by chance; %v", text, note.Changes{}.Set("seed", "1..5").Advise("use"))
 	case j.Finding != "" && j.Bias == 0:
-		text += ", but that is not valid: " + caveattext.MarkOf(j.Finding)
+		text += ", but that is not valid: " + finding.Mark(j.Finding)
 	case j.Verdict == gate.Inconclusive:
 		return message.Sprintf("%s, but a longer run may give more; %v", text, longerRun(j.Run))
 	case j.Bias.Has(gate.EndedTooSoon):

@@ -7,14 +7,14 @@ import (
 	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
+	"interleave/reports/result/note"
 )
 
 // writer words a report for one kind of output.
@@ -42,7 +42,7 @@ func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
 func (w writer) answer() answer.Answer {
 	a := answer.Answer{Sentence: strings.TrimSuffix(w.verdict()+"; "+w.leader(), "; ") + ".", Facts: w.Facts}
 	t := answer.Table{Heads: []string{"protocol", "chosen settings", "default", "tuned", "change", "result"}, Names: 2, Prose: 1}
-	var all caveat.List
+	var all finding.Caveats
 	for _, group := range w.Scenarios() {
 		scenario, scope := group[0].Scenario, ""
 		if scenario != "" {
@@ -63,7 +63,7 @@ func (w writer) answer() answer.Answer {
 		}
 	}
 	advise := func(remedy note.Changes) string { return "; " + w.wording.Render(remedy.Advise(repeatWith)) }
-	critical, warnings := findings.Writer{Wording: w.wording, Advise: advise}.OfCaveats(all).Sentences(note.SeverityWarning)
+	critical, warnings := findings.Writer{Wording: w.wording, Advise: advise}.OfCaveats(all).Sentences(finding.Warning)
 	a.Critical, a.Caveats = critical, append(warnings, a.Caveats...)
 	a.Tables = []answer.Table{t}
 	return a

@@ -12,9 +12,9 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tunereport"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/suggest"
@@ -65,20 +65,20 @@ func (w writer) parts(group []*tunereport.Best) (all []answer.Part) {
 
 // Unmarked returns the caveats of a scenario's searches, except those that Name marks. Its asterisk does not tell two
 // weak isolation levels apart, which matters if no protocol is serializable, because one of them then leads.
-func Unmarked(r *tunereport.Report, group []*tunereport.Best) caveat.List {
+func Unmarked(r *tunereport.Report, group []*tunereport.Best) finding.Caveats {
 	all := r.CaveatsIn(group[0].Scenario)
 	if slices.ContainsFunc(group, (*tunereport.Best).Serializable) {
-		return all.Without(caveat.Weaker)
+		return all.Without(finding.Weaker)
 	}
 	return all
 }
 
 // caveats returns those that go with the rows of a scenario. They leave out the reasons for a
 // rejection, which remarks gives, and asynchronous replication, which has a note of its own.
-func caveats(r *tunereport.Report, group []*tunereport.Best) caveat.List {
-	all := Unmarked(r, group).Without(caveat.Failed, caveat.Unstable, caveat.Undefined, caveat.Async)
+func caveats(r *tunereport.Report, group []*tunereport.Best) finding.Caveats {
+	all := Unmarked(r, group).Without(finding.Failed, finding.Unstable, finding.Undefined, finding.Async)
 	if slices.ContainsFunc(group, func(b *tunereport.Best) bool { return b.Default.TooShort || b.ChoiceIsUnproven() }) {
-		all = all.Without(caveat.TooShort)
+		all = all.Without(finding.TooShort)
 	}
 	return all
 }

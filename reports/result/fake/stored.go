@@ -3,8 +3,8 @@ package fake
 import (
 	"encoding/json"
 
-	"interleave/internal/base/note"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // StoreAs replaces r by what is read from its JSON, as if the given release had written that.

@@ -8,14 +8,15 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/fault"
 	"interleave/internal/kernel/rng"
+	"interleave/reports/finding"
 	"interleave/reports/render/suggest"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/txnproto/engine/wire"
 )
@@ -102,7 +103,7 @@ func (r *Report) add(number int, o outcome) {
 		if slices.ContainsFunc(res.Resources.Messages, isRecovery) {
 			r.inDoubt++
 		}
-		if _, inexact := note.Find(res.NoteDetails, note.ModelInexact); !inexact && sim.HasExactModel(&o.run) {
+		if _, inexact := note.Find(res.NoteDetails, finding.ModelInexact); !inexact && sim.HasExactModel(&o.run) {
 			r.compared++
 		}
 		r.events["commits"] += res.Committed

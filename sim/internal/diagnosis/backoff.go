@@ -6,10 +6,11 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/tally"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
 )
@@ -69,7 +70,7 @@ func shortBackoff(s *Settings) (args note.Args, short bool) {
 func (r *run) noteCappedBackoff() {
 	s, mean := &r.Settings, time.Duration(r.result.Latency.MeanNS)
 	if r.result.AbortedAttempts > 0 && s.Retry == client.RetryAdaptive && s.BackoffMax < units.ThreeDigits(mean) {
-		r.note(note.BackoffCapped, note.Args{Duration: mean, Limit: s.BackoffMax})
+		r.note(finding.BackoffCapped, note.Args{Duration: mean, Limit: s.BackoffMax})
 	}
 }
 
@@ -95,7 +96,7 @@ func LivelockAdvice(s *Settings) message.Message {
 		args.Changes = args.Changes.Set("mpl", "1")
 	}
 	if short {
-		return note.BackoffAdvice(args)
+		return finding.BackoffAdvice(args)
 	}
 	return args.Changes.Advise("try")
 }

@@ -6,11 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
 	"interleave/internal/kernel/fault"
 	"interleave/reports/analysis/metric"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/wire"
 )
@@ -21,26 +22,26 @@ func (r *run) biases() (notes []note.Note) {
 	// Advise as many nodes as there are zones, but only if the shards have more replicas in total than there are nodes
 	// now. Otherwise the additional nodes would hold no replica.
 	if n := len(l.Names); s.Machines < min(n, s.Shards*s.CopiesOfShard) && l.Clients == nil {
-		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(n), Changes: note.Changes{}.Set("nodes", strconv.Itoa(n))}))
+		notes = append(notes, finding.Note(finding.ZonesWithoutNodes, note.Args{Total: uint64(n), Changes: note.Changes{}.Set("nodes", strconv.Itoa(n))}))
 	}
 	if empty := zonesWithoutClients(l, s); empty != nil {
 		enough := note.Changes{}.Set("clients", strconv.Itoa(clientsForAllZones(l)))
-		notes = append(notes, note.ZonesWithoutClients.With(note.Args{Detail: strings.Join(empty, ", "), Changes: enough}))
+		notes = append(notes, finding.Note(finding.ZonesWithoutClients, note.Args{Detail: strings.Join(empty, ", "), Changes: enough}))
 	}
 	if s.Loss > 0 || slices.ContainsFunc(r.Faults.Plan, func(f fault.Fault) bool { return f.Kind.Name == "loss" }) {
-		notes = append(notes, note.NoCongestionControl.With(note.Args{}))
+		notes = append(notes, finding.Note(finding.NoCongestionControl, note.Args{}))
 	}
 	if r.Load.Apply > 1 {
-		notes = append(notes, note.ParallelApply.Note())
+		notes = append(notes, finding.Note(finding.ParallelApply, note.Args{}))
 	}
 	if r.Protocol.AwaitsRetries && retriesAreLate(r.result, s) {
-		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
+		notes = append(notes, finding.Note(finding.AwaitsRetries, note.Args{Changes: immediateRetries(s)}))
 	}
 	// A failed run gets no note that advises a longer backoff, because the verdict's explanation already gives that
 	// advice.
 	if res := r.result; retriesInterfere(res) && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
 		if args, short := shortBackoff(s); short {
-			notes = append(notes, note.ShortBackoff.With(args))
+			notes = append(notes, finding.Note(finding.ShortBackoff, args))
 		}
 	}
 	return notes

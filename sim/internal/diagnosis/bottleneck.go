@@ -8,9 +8,11 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/nodes"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -30,22 +32,22 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	node, oracle, service := r.Load.busiestMachines()
 	thread := r.Load.busiestThread()
 	logBusy := r.saturated(result.StationLogDisk)
-	add(node.Utilization() >= note.Saturated, r.saturatedCPUs(&node))
-	add(service.Utilization() >= note.Saturated,
-		note.ServiceSaturated.With(note.Args{Subject: service.Service, Setting: cmp.Or(r.mainCost(&service), service.mainServiceCost())}))
-	add(thread.Utilization() >= note.Saturated, thread.saturatedNote())
+	add(node.Utilization() >= runset.SaturatedUtilization, r.saturatedCPUs(&node))
+	add(service.Utilization() >= runset.SaturatedUtilization,
+		finding.Note(finding.ServiceSaturated, note.Args{Subject: service.Service, Setting: cmp.Or(r.mainCost(&service), service.mainServiceCost())}))
+	add(thread.Utilization() >= runset.SaturatedUtilization, thread.saturatedNote())
 	// A serial disk transfers nothing for the rest of each sync, whereas a parallel one can transfer all the time.
 	transferLimit := 0.5
 	if r.Settings.ParallelDisk {
-		transferLimit = note.Saturated
+		transferLimit = runset.SaturatedUtilization
 	}
-	add(logBusy && r.Load.LogTransfer >= transferLimit, note.LogDiskSaturated.Note())
+	add(logBusy && r.Load.LogTransfer >= transferLimit, finding.Note(finding.LogDiskSaturated, note.Args{}))
 	// Background writes can saturate a data disk without delaying any request, so requests must also wait for the
 	// disk.
-	add(r.saturated(result.StationDataDisk) && r.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
-	add(r.Load.Link >= note.Saturated, note.LinkSaturated.Note())
-	add(r.saturated(result.StationOracle), note.OracleSaturated.With(note.Args{Setting: r.mainCost(&oracle)}))
-	add(r.Load.Latch >= note.Saturated, note.LatchSaturated.Note())
+	add(r.saturated(result.StationDataDisk) && r.share(wire.PartDataDisk) >= 0.05, finding.Note(finding.DataDiskSaturated, note.Args{}))
+	add(r.Load.Link >= runset.SaturatedUtilization, finding.Note(finding.LinkSaturated, note.Args{}))
+	add(r.saturated(result.StationOracle), finding.Note(finding.OracleSaturated, note.Args{Setting: r.mainCost(&oracle)}))
+	add(r.Load.Latch >= runset.SaturatedUtilization, finding.Note(finding.LatchSaturated, note.Args{}))
 	if notes != nil {
 		// A saturated resource would also cause the waits that are tested below, so skip those tests.
 		return notes
@@ -54,27 +56,27 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
 	logBound := r.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && !r.result.Faulted()
 	syncs := r.Settings.Fsync * time.Duration(max(r.Settings.LogSyncs, 1))
-	add(logBound && logBusy && syncs > max(r.Settings.RoundTrip, r.Settings.CPULog), note.FsyncBound.Note())
+	add(logBound && logBusy && syncs > max(r.Settings.RoundTrip, r.Settings.CPULog), finding.Note(finding.FsyncBound, note.Args{}))
 	// A log write uses one CPU at a time, so it can dominate the latency while other CPUs are idle.
-	add(logBound && r.Settings.CPULog > r.Settings.RoundTrip && r.Settings.CPULog >= syncs, note.LogCPUBound.Note())
-	add(r.logShare(r.Load.LogWaits.Batch) >= 0.25, note.LogBatchesFull.Note())
-	add(r.logShare(r.Load.LogWaits.Pipeline) >= 0.15, note.LogPipelineFull.Note())
+	add(logBound && r.Settings.CPULog > r.Settings.RoundTrip && r.Settings.CPULog >= syncs, finding.Note(finding.LogCPUBound, note.Args{}))
+	add(r.logShare(r.Load.LogWaits.Batch) >= 0.25, finding.Note(finding.LogBatchesFull, note.Args{}))
+	add(r.logShare(r.Load.LogWaits.Pipeline) >= 0.15, finding.Note(finding.LogPipelineFull, note.Args{}))
 	// Blocking adds a sync or two to most commits, and more clients make up for that with larger batches. It takes a larger
 	// share only if requests queue at the followers.
-	add(r.logShare(r.Load.LogWaits.Blocking) >= 0.45, note.LogWritesBlock.Note())
+	add(r.logShare(r.Load.LogWaits.Blocking) >= 0.45, finding.Note(finding.LogWritesBlock, note.Args{}))
 	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two epochs, the lock
 	// waits are caused by the epoch and not by conflicts.
 	add(r.share(wire.PartLockWait) >= 1.0/3 && time.Duration(r.result.Latency.MeanNS) <= 2*r.Protocol.Epoch,
-		note.EpochBound.With(note.Args{Protocol: r.Settings.Protocol}))
+		finding.Note(finding.EpochBound, note.Args{Protocol: r.Settings.Protocol}))
 	// A long admission queue is a bottleneck only if the admitted requests rarely conflict. Otherwise, admitting
 	// more requests would not help.
 	queued := r.share(wire.PartAdmission)
 	if p := r.Used.Policies; p.Deferred > p.Waited/2 { // neither a higher limit nor more clients would shorten the queue
-		add(queued >= 0.02, note.AdmissionDeferred.Note())
+		add(queued >= 0.02, finding.Note(finding.AdmissionDeferred, note.Args{}))
 	} else if queued >= 0.5 && r.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/4 && !r.result.Faulted() {
 		limited := r.Settings.MPL > 0 && r.Settings.MPL < r.Settings.Clients
-		add(limited, note.AdmissionSaturated.Note())
-		add(!limited && r.Settings.Rate > 0 && !r.result.Settings().AddsClients, note.ClientsSaturated.With(r.busyZone()))
+		add(limited, finding.Note(finding.AdmissionSaturated, note.Args{}))
+		add(!limited && r.Settings.Rate > 0 && !r.result.Settings().AddsClients, finding.Note(finding.ClientLimit, r.busyZone()))
 	}
 	return notes
 }
@@ -125,7 +127,7 @@ func (r *run) busyZone() (args note.Args) {
 // saturated reports whether any station of the given kind is saturated.
 func (r *run) saturated(kind result.StationKind) bool {
 	return slices.ContainsFunc(r.result.Resources.Stations, func(s result.Station) bool {
-		return s.Kind == kind && s.Utilisation >= note.Saturated
+		return s.Kind == kind && s.Utilisation >= runset.SaturatedUtilization
 	})
 }
 

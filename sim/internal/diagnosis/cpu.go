@@ -5,8 +5,10 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/fault"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // busiestMachines returns the busiest node, the timestamp oracle, and the busiest other service.
@@ -88,7 +90,7 @@ func (r *run) saturatedCPUs(m *Machine) note.Note {
 	if m.Group.CPUs > 0 {
 		args.Value = strconv.Itoa(m.Group.CPUs)
 	}
-	return note.CPUSaturated.With(args)
+	return finding.Note(finding.CPUSaturated, args)
 }
 
 // slowestReplica names the node whose replicas fall behind or hold up the others, or returns "" if several are saturated alike.
@@ -97,7 +99,7 @@ func (r *run) slowestReplica(busiest *Machine) string {
 		return c.Node.String()
 	}
 	for i := range r.Load.Nodes {
-		if m := &r.Load.Nodes[i]; m.Utilization() >= note.Saturated && m.Group.Name() != busiest.Group.Name() {
+		if m := &r.Load.Nodes[i]; m.Utilization() >= runset.SaturatedUtilization && m.Group.Name() != busiest.Group.Name() {
 			return ""
 		}
 	}
@@ -134,5 +136,5 @@ func (t *Thread) saturatedNote() note.Note {
 	if t.FixedTime > 0 && 2*t.FixedTime >= t.Busy {
 		setting = string(t.Stage.Cost)
 	}
-	return note.StageSaturated.With(note.Args{Subject: t.Stage.Name, Setting: setting})
+	return finding.Note(finding.StageSaturated, note.Args{Subject: t.Stage.Name, Setting: setting})
 }

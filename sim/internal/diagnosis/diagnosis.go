@@ -2,15 +2,16 @@
 // settings distorted it or had no effect, and what to change. No rule changes a run's verdict.
 //
 // A rule reads only the run's result and its [Observations], so it can be tested without simulating. Package sim
-// collects the observations, and package note has the wording.
+// collects the observations, and package finding has the wording.
 package diagnosis
 
 import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/note"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 )
 
 // run is what the rules know about one run.
@@ -28,7 +29,7 @@ func Diagnose(res *result.Result, o *Observations) {
 	r.noteFaults()
 	r.noteUnused()
 	if server := o.Protocol.Server; len(server) > 0 {
-		r.note(note.ModelledServer, note.Args{DetailMessage: server})
+		r.note(finding.ModelledServer, note.Args{DetailMessage: server})
 	}
 	r.noteRunLength()
 	res.AddNotes(slices.Concat(r.bottlenecks(), r.biases(), r.placementNotes())...)
@@ -42,25 +43,25 @@ const minReadOnlyShare = 0.1
 // published evaluations often omit, and the built-ins that another module has replaced.
 func (r *run) noteDepartures() {
 	for _, d := range r.Protocol.Departures {
-		r.note(note.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, DetailMessage: d.Text, Effect: d.Effect, Share: d.Cost})
+		r.note(finding.DesignDeparture, note.Args{Protocol: r.Settings.Protocol, DetailMessage: d.Text, Effect: d.Effect, Share: d.Cost})
 	}
 	if r.Protocol.AssumedLatches {
-		r.note(note.AssumedLatches, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(r.result.Resources.LatchedSteps, ", ")})
+		r.note(finding.AssumedLatches, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(r.result.Resources.LatchedSteps, ", ")})
 	}
 	if share := r.Protocol.UndeclaredReads; share >= minReadOnlyShare {
-		r.note(note.UndeclaredReads, note.Args{Protocol: r.Settings.Protocol, Share: share})
+		r.note(finding.UndeclaredReads, note.Args{Protocol: r.Settings.Protocol, Share: share})
 	}
 	if lost := r.Protocol.LostMethods; lost != nil {
-		r.note(note.LostMethods, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(lost, ", ")})
+		r.note(finding.LostMethods, note.Args{Protocol: r.Settings.Protocol, Detail: strings.Join(lost, ", ")})
 	}
 	if r.Used.Reconnaissance {
-		r.note(note.Reconnaissance, note.Args{})
+		r.note(finding.Reconnaissance, note.Args{})
 	}
 	for _, e := range r.Extensions {
 		if e.Replaces {
-			r.result.AddNotes(e.Note())
+			r.note(finding.ReplacesBuiltIn, note.Args{Subject: e.Title(), Detail: e.Package})
 		}
 	}
 }
 
-func (r *run) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
+func (r *run) note(kind note.Kind, args note.Args) { r.result.AddNotes(finding.Note(kind, args)) }

@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/zones"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/wire"
 )
@@ -89,9 +90,9 @@ func TestOrderOfNotes(t *testing.T) {
 	r.result.FixedSettings = map[string]string{"shards": "1"}
 	Diagnose(r.result, r.Observations)
 	want := []note.Kind{
-		note.FalseTimeouts, note.FixedSetting, note.WaitClauseIgnored, note.PrioritiesIgnored, note.SettingIgnored,
-		note.ModelledServer, note.ArrivalsRejected, note.LinkSaturated, note.NoCongestionControl, note.PlacedByOrder,
-		note.DesignDeparture, note.Reconnaissance, note.ReplacesBuiltIn,
+		finding.FalseTimeouts, finding.FixedSetting, finding.WaitClauseIgnored, finding.PrioritiesIgnored, finding.SettingIgnored,
+		finding.ModelledServer, finding.ArrivalsRejected, finding.LinkSaturated, finding.NoCongestionControl, finding.PlacedByOrder,
+		finding.DesignDeparture, finding.Reconnaissance, finding.ReplacesBuiltIn,
 	}
 	if !slices.EqualFunc(r.result.NoteDetails, want, func(n note.Note, k note.Kind) bool { return n.Kind == k }) {
 		t.Errorf("notes %q, want %q", r.result.Notes, want)

@@ -2,10 +2,11 @@ package diagnosis
 
 import (
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/fault"
 	"interleave/nodes"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 )
 
@@ -14,20 +15,20 @@ import (
 func (r *run) noteFaults() {
 	f := &r.Faults
 	for _, late := range f.NotStarted {
-		r.note(note.FaultNotStarted, note.Args{Subject: late.String(), Duration: late.At, Limit: f.Elapsed})
+		r.note(finding.NoFault, note.Args{Subject: late.String(), Duration: late.At, Limit: f.Elapsed})
 	}
 	if n := f.FalseTimeouts; n > 0 {
-		r.note(note.FalseTimeouts, note.Args{Count: uint64(n), Limit: f.RPCTimeout, Changes: r.longerTimeout()})
+		r.note(finding.FalseTimeouts, note.Args{Count: uint64(n), Limit: f.RPCTimeout, Changes: r.longerTimeout()})
 	}
 	for _, applied := range f.Log {
 		switch {
 		case applied.NoEffect:
-			r.note(note.FaultWithoutEffect, note.Args{Subject: applied.Fault.String(), Detail: applied.Targets})
+			r.note(finding.NoFault, note.Args{Subject: applied.Fault.String(), Detail: applied.Targets})
 		case applied.Start < r.Settings.Warmup && f.Explicit:
 			// Advise a warm-up that ends well before the first fault, so that the window includes some time without
 			// faults.
 			before := note.Changes{}.Set("warmup", oneDigit(f.Log[0].Start/2))
-			r.note(note.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: r.Settings.Warmup, Changes: before})
+			r.note(finding.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: r.Settings.Warmup, Changes: before})
 		}
 	}
 	if node, setback := fault.LargestSetback(f.Log, f.Lease); setback >= f.ClockMargin && !r.result.Unlogged() {
@@ -35,7 +36,7 @@ func (r *run) noteFaults() {
 		if r.Settings.LeaderReads == nodes.ReadIndex {
 			risk = "reads are safe, but a deposed coordinator can report a wrong outcome"
 		}
-		r.note(note.LeaseUnsafe, note.Args{Subject: txnproto.NodeID(node).String(), Duration: setback, Limit: f.ClockMargin, Detail: risk})
+		r.note(finding.LeaseUnsafe, note.Args{Subject: txnproto.NodeID(node).String(), Duration: setback, Limit: f.ClockMargin, Detail: risk})
 	}
 }
 
@@ -60,12 +61,12 @@ func ExplainClock(res *result.Result, c Clock) {
 	args := note.Args{Subject: c.Owner, Duration: c.Offset, Protocol: c.Protocol, Limit: c.Bound}
 	switch res.Verdict {
 	case result.VerdictIsolation, result.VerdictWrongRead, result.VerdictInvariant, result.VerdictStaleRead:
-		res.SetWhy(message.Sprintf("%v; %s", res.Messages().Why, note.ClockBoundExceeded.With(args).Text))
+		res.SetWhy(message.Sprintf("%v; %s", res.Messages().Why, finding.Note(finding.ClockBoundExceeded, args).Text))
 	default:
 		args.Detail = "its isolation level is not guaranteed"
 		if c.OnlyFreshness {
 			args.Detail = "reads may be stale"
 		}
-		res.AddNotes(note.ClockBoundExceeded.With(args))
+		res.AddNotes(finding.Note(finding.ClockBoundExceeded, args))
 	}
 }

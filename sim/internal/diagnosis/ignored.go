@@ -7,9 +7,10 @@ import (
 
 	"interleave/internal/base/cpushare"
 	"interleave/internal/base/message"
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/fault"
 	"interleave/nodes"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
 )
@@ -148,24 +149,24 @@ func WatchedSettings() []string {
 func (r *run) noteUnused() {
 	p := &r.Protocol
 	if n := r.result.FixedSettings["shards"]; n != "" {
-		r.note(note.FixedSetting, note.Args{Protocol: p.Name, Setting: "shards", Value: n})
+		r.note(finding.FixedSetting, note.Args{Protocol: p.Name, Setting: "shards", Value: n})
 	}
 	if w := r.Used.WaitClause; w != "" && !p.WaitClauses {
-		r.note(note.WaitClauseIgnored, note.Args{Protocol: p.Name, Value: w})
+		r.note(finding.WaitClauseIgnored, note.Args{Protocol: p.Name, Value: w})
 	}
 	r.notePriorities()
 	r.notePolicies()
 	r.result.AddNotes(r.ignoredSettings()...)
 	r.noteIgnoredPauses()
 	if r.Used.StaticHotSet {
-		r.note(note.HotSetStatic, note.Args{})
+		r.note(finding.HotSetStatic, note.Args{})
 	}
 }
 
 // noteIgnoredPauses adds a note for each think time of the workload that never took effect.
 func (r *run) noteIgnoredPauses() {
 	ignore := func(name string, why message.Message) {
-		r.note(note.ThinkTimeIgnored, note.Args{Subject: name, DetailMessage: why})
+		r.note(finding.SettingIgnored, note.Args{Subject: name, DetailMessage: why})
 	}
 	for _, p := range r.Pauses.Ignored {
 		ignore(p.Name, message.Sprintf("(%v)", p.Why))
@@ -189,7 +190,7 @@ func (r *run) ignoredSettings() (notes []note.Note) {
 				continue
 			}
 			if why := rule.why(r); why != nil {
-				noted, notes = append(noted, setting), append(notes, note.SettingIgnored.With(note.Args{Setting: setting, DetailMessage: why}))
+				noted, notes = append(noted, setting), append(notes, finding.Note(finding.SettingIgnored, note.Args{Setting: setting, DetailMessage: why}))
 			}
 		}
 	}

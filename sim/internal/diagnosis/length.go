@@ -5,9 +5,10 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // noteRunLength has package steady decide whether the run is in steady state. It also notes the other limits that were
@@ -24,13 +25,13 @@ func (r *run) noteRunLength() {
 	finished.FallingBehind = r.fallingBehind()
 	finished.Assess(res)
 	if n := r.result.TurnedAway; n > 0 {
-		r.note(note.ArrivalsRejected, note.Args{
+		r.note(finding.ArrivalsRejected, note.Args{
 			Count: n, Share: float64(n) / float64(n+res.Requests()-res.Unfinished), Setting: "max-open", Value: strconv.Itoa(r.Settings.MaxOpen),
 		})
 	}
 	if r.Window.SlowestUncontended == 0 && r.Settings.StarvationAfter == 0 && r.result.Latency.MaxNS > 0 {
 		typical := time.Duration(cmp.Or(r.result.Latency.P50NS, r.result.Latency.MeanNS, r.result.Latency.MaxNS))
-		r.note(note.NoStarvationThreshold, note.Args{Changes: note.Changes{}.Set("starvation-after", oneDigit(metric.StarvationFactor*typical))})
+		r.note(finding.NoStarvationThreshold, note.Args{Changes: note.Changes{}.Set("starvation-after", oneDigit(metric.StarvationFactor*typical))})
 	}
 	finished.AssessPrecision(res)
 	r.noteCappedBackoff()

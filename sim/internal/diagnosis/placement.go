@@ -5,8 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // placementNotes returns a note for each part of the run whose zones follow from the order in which the network
@@ -17,7 +18,7 @@ func (r *run) placementNotes() (notes []note.Note) {
 		return nil
 	}
 	add := func(part, setting string, names []string) {
-		notes = append(notes, note.PlacedByOrder.With(note.Args{Subject: part, Setting: setting, Detail: zoneList(names)}))
+		notes = append(notes, finding.Note(finding.PlacedByOrder, note.Args{Subject: part, Setting: setting, Detail: zoneList(names)}))
 	}
 	if l.Nodes < len(l.Names) {
 		add("nodes", "nodes", l.Names[:l.Nodes])

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 )
 
 // inZones spreads the nodes over n zones named a, b and so on, with one shard per node.
@@ -40,7 +41,7 @@ func TestEmptyZones(t *testing.T) {
 		r := healthy()
 		r.inZones(5, 3)
 		r.Settings.Shards = shards
-		if n, _ := note.Find(r.biases(), note.ZonesWithoutNodes); n.Args.Advice != want {
+		if n, _ := note.Find(r.biases(), finding.ZonesWithoutNodes); n.Args.Advice != want {
 			t.Errorf("%d shards: %q, want %q", shards, n.Args.Advice, want)
 		}
 	}

@@ -3,8 +3,9 @@ package diagnosis
 import (
 	"slices"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -24,10 +25,10 @@ func (r *run) notePriorities() {
 	// Nothing tells whether another module's policy reads them.
 	policyMayUse := slices.ContainsFunc(r.Extensions, func(e registry.Extension) bool { return e.Kind.IsPolicy() })
 	if !r.Protocol.Priorities && !queueUses && !policyMayUse {
-		r.note(note.PrioritiesIgnored, note.Args{})
+		r.note(finding.PrioritiesIgnored, note.Args{})
 	}
 	if hasLongQueue && byArrival {
-		r.note(note.QueueIgnoresPriorities, note.Args{Changes: note.Changes{}.Set("admission-order", "priority")})
+		r.note(finding.QueueIgnoresPriorities, note.Args{Changes: note.Changes{}.Set("admission-order", "priority")})
 	}
 }
 
@@ -39,14 +40,14 @@ func (r *run) notePolicies() {
 		switch args := (note.Args{Subject: p.Name}); {
 		case !registered:
 		case !p.Hints:
-			r.note(note.FreeDecisions, args)
+			r.note(finding.FreeDecisions, args)
 		case r.Used.Policies.Hinted:
-			r.note(note.KeyHints, args)
+			r.note(finding.KeyHints, args)
 		default:
-			r.note(note.NoKeyHints, args)
+			r.note(finding.NoKeyHints, args)
 		}
 	}
 	if r.Used.Policies.Hinted && r.Settings.Policies.FreshKeys && r.result.AbortedAttempts > 0 {
-		r.note(note.RetriesWithoutHints, note.Args{})
+		r.note(finding.RetriesWithoutHints, note.Args{})
 	}
 }

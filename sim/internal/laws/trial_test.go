@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
@@ -68,7 +67,7 @@ func (t *trial) execute(r spec.Run, opt sim.Options) *result.Result {
 
 // onlyQueued reports whether a stalled run had saturated hardware, and passes if it is longer.
 func onlyQueued(r spec.Run, res *result.Result) bool {
-	if r.Duration == 0 || runset.HighestUtilization(res) < note.Saturated {
+	if r.Duration == 0 || runset.HighestUtilization(res) < runset.SaturatedUtilization {
 		return false
 	}
 	r.Duration *= 20

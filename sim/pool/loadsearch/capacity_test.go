@@ -4,8 +4,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/sim/spec"
 )
@@ -66,8 +67,8 @@ func searchOnCPU(t *testing.T, m, demand model, blind bool, seed uint64) (found,
 		cost += n
 		noise := 0.008 * rand.New(rand.NewPCG(seed, uint64(r.Seed)*uint64(r.Clients))).NormFloat64()
 		res, busy := measured(m(n)*(1+noise), 6000), m(n)*demand(n)
-		if busy >= note.Saturated {
-			res = measured(res.Throughput, 6000, note.CPUSaturated)
+		if busy >= runset.SaturatedUtilization {
+			res = measured(res.Throughput, 6000, finding.CPUSaturated)
 		}
 		res.Resources.Stations = []result.Station{{Kind: result.StationCPU, Utilisation: busy}}
 		return res

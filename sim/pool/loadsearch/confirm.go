@@ -86,7 +86,7 @@ func (c *confirmation) usable(p *point) metric.Conjunction {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(c.until), func(x metric.Comparison) bool {
-		return slices.ContainsFunc(p.results, func(r *result.Result) bool { return !gate.Against(x.Negated(), r).Stands() })
+		return slices.ContainsFunc(p.results, func(r *result.Result) bool { return !gate.Against(x.Negated(), r).Valid() })
 	})
 }
 

@@ -4,8 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/base/note"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/outcome"
@@ -13,7 +11,9 @@ import (
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/steady"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -104,7 +104,7 @@ func deviationOf(r *result.Result) float64 {
 	const uncontended, contended, intervalInDeviations = 0.6, 2, 2.1
 	poisson := goodputOf(r) / math.Sqrt(float64(max(r.Committed, 1)))
 	switch {
-	case runset.ConflictShare(r) < runset.Contended:
+	case runset.ConflictShare(r) < result.Contended:
 		return uncontended * poisson
 	case r.HasInterval():
 		return max(contended*poisson, result.GoodputMetric.HalfWidth(r)/intervalInDeviations)
@@ -118,7 +118,7 @@ func deviationOf(r *result.Result) float64 {
 // deviation of the difference between that mean and a reported run, which is longer than these.
 func test(c metric.Comparison, results []*result.Result) (holds, borderline bool) {
 	// A rare class may be absent from these runs, but not from the reported ones.
-	if why := gate.Against(c, results...); !why.Stands() && why != (gate.Reason{Finding: string(caveat.NeverRan)}) {
+	if why := gate.Against(c, results...); !why.Valid() && why != (gate.Reason{Finding: finding.NeverRan}) {
 		return false, len(results) < minSeeds
 	}
 	values := make([]float64, len(results))
@@ -154,9 +154,9 @@ func bottleneckOf(results []*result.Result) (limit result.PeakLimit, resource st
 	for _, r := range results {
 		for _, n := range r.NoteDetails {
 			switch name := resourceNames[n.Kind]; {
-			case n.Kind == note.StageSaturated:
+			case n.Kind == finding.StageSaturated:
 				return result.LimitStage, n.Args.Subject
-			case n.Kind == note.ServiceSaturated:
+			case n.Kind == finding.ServiceSaturated:
 				return result.LimitResource, n.Args.Subject
 			case name != "":
 				return result.LimitResource, name
@@ -168,13 +168,13 @@ func bottleneckOf(results []*result.Result) (limit result.PeakLimit, resource st
 
 // resourceNames has the values of result.Peak.Resource, other than the names of stages and services.
 var resourceNames = map[note.Kind]string{
-	note.CPUSaturated:       "cpu",
-	note.OracleSaturated:    "oracle",
-	note.LogDiskSaturated:   "log-disk",
-	note.DataDiskSaturated:  "data-disk",
-	note.LinkSaturated:      "network",
-	note.LatchSaturated:     "latch",
-	note.AdmissionSaturated: "mpl",
+	finding.CPUSaturated:       "cpu",
+	finding.OracleSaturated:    "oracle",
+	finding.LogDiskSaturated:   "log-disk",
+	finding.DataDiskSaturated:  "data-disk",
+	finding.LinkSaturated:      "network",
+	finding.LatchSaturated:     "latch",
+	finding.AdmissionSaturated: "mpl",
 }
 
 // logLimitOf names the limit of the log for which requests wait, unless they also conflict. Such waits begin long before
@@ -187,13 +187,13 @@ func logLimitOf(results []*result.Result) string {
 		})
 	}
 	switch {
-	case meanOf(results, runset.ConflictShare) >= runset.Contended:
+	case meanOf(results, runset.ConflictShare) >= result.Contended:
 		return ""
-	case noted(note.LogPipelineFull):
+	case noted(finding.LogPipelineFull):
 		return "log-pipeline"
-	case noted(note.LogBatchesFull):
+	case noted(finding.LogBatchesFull):
 		return "log-batch"
-	case noted(note.LogWritesBlock):
+	case noted(finding.LogWritesBlock):
 		return "log-writes"
 	default:
 		return ""
@@ -214,7 +214,7 @@ func limitAt(c curve, all estimates, best int) (result.PeakLimit, string) {
 	case all[len(all)-1].backingOff && all.holdsUp(best):
 		return result.LimitBackoff, ""
 	case !all[next].sustained() && slices.ContainsFunc(c[next].results, func(r *result.Result) bool { return len(r.Aborts) > 0 }),
-		meanOf(c[len(c)-1].results, runset.ConflictShare) >= runset.Contended:
+		meanOf(c[len(c)-1].results, runset.ConflictShare) >= result.Contended:
 		return result.LimitContention, ""
 	default:
 		return "", ""

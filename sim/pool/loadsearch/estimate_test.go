@@ -5,9 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/reports/analysis/peakload"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -48,8 +49,8 @@ func TestEstimateOfALoad(t *testing.T) {
 	e := of(measured(1, 10), inBackoff(measured(1, 20), 100))
 	want(t, "8 2 30 0.5 true", e.load, e.seeds, e.commits, e.pressure, e.eligible())
 	want(t, "false false false true", e.saturated, e.truncated, e.backingOff, of(inBackoff(measured(1, 1), 51)).backingOff)
-	want(t, "true true", of(measured(1, 1, note.WarmupTooShort)).truncated, of(measured(1, 1, note.WindowTooShort)).truncated)
-	r := measured(1, 100, note.CPUSaturated)
+	want(t, "true false", of(measured(1, 1, finding.ShortWindow)).truncated, of(measured(1, 1)).truncated)
+	r := measured(1, 100, finding.CPUSaturated)
 	r.Evidence().Backlog.Grows = true
 	want(t, "unstable false true false", of(measured(1, 1), r).excluded, of(r).undecided, of(r).saturated, of(r).truncated)
 	r.OldestNS = r.WindowNS
@@ -99,8 +100,8 @@ func TestWhatLimitsAPeak(t *testing.T) {
 	at := func(throughput float64, notes ...note.Kind) *result.Result {
 		return measured(throughput, 1e6, notes...)
 	}
-	want(t, "stage/sequencer resource/sequencer", limit(at(100, note.StageSaturated), at(100, note.CPUSaturated)), limit(at(100, note.ServiceSaturated)))
-	want(t, "resource/cpu /", limit(at(100), at(91, note.WindowTooShort, note.CPUSaturated), at(1)), limit(at(100), at(89, note.CPUSaturated)))
+	want(t, "stage/sequencer resource/sequencer", limit(at(100, finding.StageSaturated), at(100, finding.CPUSaturated)), limit(at(100, finding.ServiceSaturated)))
+	want(t, "resource/cpu /", limit(at(100), at(91, finding.ShortWindow, finding.CPUSaturated), at(1)), limit(at(100), at(89, finding.CPUSaturated)))
 	want(t, "contention/ /", limit(at(100), at(100), inBackoff(at(100), 20)), limit(inBackoff(at(100), 19)))
 	want(t, "backoff/ contention/", limit(at(100), inBackoff(at(99), 60)), limit(at(100), inBackoff(at(97), 60)))
 	stuck := at(100)

@@ -23,10 +23,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/shell"
 	"interleave/reports"
+	"interleave/reports/finding"
+	"interleave/reports/result/note"
 	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -211,7 +212,7 @@ func (s *suite) judge(r *reports.Result) error {
 	if r.Verdict != reports.VerdictOK {
 		return fmt.Errorf("%s: %s", r.Verdict, r.Why)
 	}
-	if leak, found := note.Find(r.NoteDetails, note.LeakedRecord); found {
+	if leak, found := note.Find(r.NoteDetails, finding.LeakedRecord); found {
 		return errors.New(leak.Text)
 	}
 	if r.Committed == 0 {

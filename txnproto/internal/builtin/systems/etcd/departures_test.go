@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
+	"interleave/reports/result/note"
 )
 
 // The leader sends an entry before it saves it (raft.go of etcd), so a commit waits for one sync. Version

@@ -1,4 +1,4 @@
-package caveattext
+package finding
 
 import (
 	"fmt"
@@ -6,8 +6,6 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
-	"interleave/reports/analysis/runset"
 	"interleave/reports/result"
 )
 
@@ -18,14 +16,10 @@ func unrecovered(c statement) string {
 	if c.Seeds > 1 {
 		c.side = onSeeds(int(math.Round(c.Value*float64(c.Seeds))), c.Seeds) + c.side
 	}
-	text := c.side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
-	if c.Kind == caveat.Collapsed {
-		text += enclosed("; main overhead: ", Overhead(c.Backlog), "")
-	}
-	return text
+	return c.side + " " + finalService(c.Ending, c.Backlog) + whyWorse(c.Ending, c.Backlog)
 }
 
-func finalService(end caveat.Ending, b *result.Backlog) string {
+func finalService(end Ending, b *result.Backlog) string {
 	switch loss := end.Loss; {
 	case loss != nil:
 		return "ends up at " + units.Rate(loss.After) + " txn/s, down from " + units.Rate(loss.Before)
@@ -46,7 +40,7 @@ func finalService(end caveat.Ending, b *result.Backlog) string {
 	}
 }
 
-func whyWorse(end caveat.Ending, b *result.Backlog) string {
+func whyWorse(end Ending, b *result.Backlog) string {
 	switch {
 	case b == nil && end.Loss != nil:
 		return ", because " + input.Printable(end.Loss.Cause)
@@ -71,7 +65,7 @@ func whyWorse(end caveat.Ending, b *result.Backlog) string {
 // "" if conflicts are negligible.
 func Overhead(b *result.Backlog) string {
 	switch {
-	case !runset.EndsContended(b):
+	case !b.EndsContended():
 		return ""
 	case b.Blocking >= b.Restarts:
 		return "lock wait " + units.Share(b.Blocking)

@@ -7,7 +7,7 @@ import (
 	"interleave/internal/base/units"
 )
 
-// This file words the details of the kind Unsteady.
+// This file words the details of the kind "unsteady".
 
 // DriftingLatency is the detail for an open loop whose queue has not settled.
 const DriftingLatency = "latency still drifts, so a queue is at or near its capacity"

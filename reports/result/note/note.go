@@ -1,26 +1,18 @@
-// Package note defines the notes of a run: remarks on its result that are not failures.
+// Package note has the stored form of a note, which is a finding about one run.
 //
-// A note is a Kind with Args. Its text is derived from them once, by Kind.With, and is only for
-// reading: code decides by Kind, Category and Args. The names of kinds and arguments are part of
-// the result JSON (docs/reference/result-json.md), so they must not change. The wording may.
-//
-// To add a note, define its kind in kinds.go, report kind.With(args) from the run, and regenerate
-// the reference. That shows the text of each kind, and its comment if it has one. A note that gives
-// advice needs a case in sim/advice_test.go, which follows it.
-//
-// Decode is the only function that inspects wording. It serves
-// results that older releases stored, and text from other modules.
+// A note is a Kind with Args. Package finding defines the kinds, and derives the text from the arguments. That text is only
+// for reading: code decides by Kind, Category and Args. The names of kinds and arguments are part of the result JSON
+// (docs/reference/result-json.md), whereas the wording may change.
 package note
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"interleave/internal/base/message"
 )
 
-// Note is one remark on a run.
+// Note is one finding about a run.
 type Note struct {
 	Kind     Kind     `json:"kind"`          // what the note says
 	Category Category `json:"category"`      // how reports treat it
@@ -46,9 +38,10 @@ type Args struct {
 
 	// DetailMessage is Detail with its references to settings. If it is given, Kind.With derives Detail from it.
 	DetailMessage message.Message `json:"-"`
-	// Scope names the rows of a comparison that the note applies to. See Note.For.
-	Scope string `json:"-"`
 }
+
+// Warmup is the Subject of a note on the length of the warm-up, as opposed to that of the measurement window.
+const Warmup = "warm-up"
 
 // Effect is the direction in which a departure from a published design moves a result.
 type Effect string
@@ -78,84 +71,14 @@ const (
 	Server         Category = "server"      // which of several servers the protocol models
 )
 
-// Kind identifies what a note says.
+// Kind is the stored name of a kind of finding, whether that is a note or a caveat.
 type Kind string
 
-// template makes the message of a note.
-type template func(fields) message.Message
-
-// fields are the arguments of a note, with Detail as a message.
-type fields struct {
-	Args
-	Detail message.Message
-}
-
-type definition struct {
-	kind     Kind
-	category Category
-	text     template
-}
-
-// definitions is in the order of kinds.go.
-var definitions []definition
-
-func define(kind Kind, category Category, text template) Kind {
-	definitions = append(definitions, definition{kind, category, text})
-	return kind
-}
-
-// Kinds returns all kinds of this release.
-func Kinds() []Kind {
-	kinds := make([]Kind, len(definitions))
-	for i, d := range definitions {
-		kinds[i] = d.kind
-	}
-	return kinds
-}
-
-// With returns the note of this kind with the given arguments. The kind must be one of Kinds.
-func (k Kind) With(args Args) Note {
-	d := k.definition()
-	if d == nil {
-		panic("note: undefined kind " + string(k))
-	}
-	args.Advice = cmp.Or(args.Changes.String(), args.Advice)
-	args.Detail = cmp.Or(args.DetailMessage.String(), args.Detail)
-	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(fields{args, message.Text(args.Detail)}).String()}
-}
+// VariesByRun reports whether the text of n may differ from run to run, so that one note of its kind stands for the others.
+func (n Note) VariesByRun() bool { return n.Category == Remark || n.Category == ProtocolRemark }
 
 // Detail returns Args.Detail, with its references to settings unless the note was read from a file.
 func (n Note) Detail() message.Message { return message.Restore(n.Args.Detail, n.Args.DetailMessage) }
-
-// Message returns the text of n with its references to settings. A note that another release or module worded has none.
-func (n Note) Message() message.Message {
-	d := n.Kind.definition()
-	if d == nil {
-		return message.Text(n.Text)
-	}
-	return message.Restore(n.Text, d.text(fields{n.Args, n.Detail()}))
-}
-
-func (k Kind) definition() *definition {
-	if i := slices.IndexFunc(definitions, func(d definition) bool { return d.kind == k }); i >= 0 {
-		return &definitions[i]
-	}
-	return nil
-}
-
-// Note returns the note of a kind that has no arguments.
-func (k Kind) Note() Note { return k.With(Args{}) }
-
-// For returns the text of the note in a comparison where it applies only to the rows that scope
-// names. It is for Unmodelled, FreeTimestamps, ImmediateWrites and CoordinatorLog, whose texts have
-// a place for the scope.
-func (n Note) For(scope string) string {
-	if n.Kind.definition() == nil { // a later release stored it
-		return n.Text
-	}
-	n.Args.Scope = scope
-	return n.Kind.With(n.Args).Text
-}
 
 // Find returns the first note that has one of the kinds.
 func Find(notes []Note, kinds ...Kind) (n Note, found bool) {

@@ -1,32 +1,38 @@
-package caveattext
+package finding
 
 import (
 	"cmp"
 	"math"
 	"strings"
 
+	"interleave/internal/base/layout"
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
-	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/metric"
-	"interleave/reports/render/prose"
 	"interleave/reports/result"
 )
 
+// This file has the longer wordings of the table's caveats, and the parts that they share.
+
+// Describe words a caveat, as the clause that follows its mark. Names are in backquotes. REQUIRES: HasCaveats(c.Kind).
+func (c Caveat) Describe(wording message.Renderer) string {
+	return rowOf(c.Kind).caveat(newStatement(c, wording))
+}
+
 // A statement is a caveat with its names as a sentence has them.
 type statement struct {
-	caveat.Caveat
+	Caveat
 	message.Renderer
 	side, rival, group string
 	leadIn             string // such as "under 2pl", for a sentence whose subject is not the side
 }
 
-func newStatement(c caveat.Caveat, wording message.Renderer) statement {
-	side, seeds := prose.Quoted(c.Side)+enclosed(" (", c.Scope, ")"), ""
+func newStatement(c Caveat, wording message.Renderer) statement {
+	side, seeds := quoted(c.Side)+enclosed(" (", c.Scope, ")"), ""
 	if c.Affected > 0 {
 		seeds = onSeeds(c.Affected, c.Seeds)
 	}
-	return statement{c, wording, seeds + side, prose.Quoted(c.Rival), group(c), seeds + "under " + side}
+	return statement{c, wording, seeds + side, enclosed("`", c.Rival, "`"), c.GroupName(), seeds + "under " + side}
 }
 
 func (c statement) clients() string { return units.Plural(c.Clients, "client") }
@@ -34,7 +40,7 @@ func (c statement) clients() string { return units.Plural(c.Clients, "client") }
 func clientLimit(c statement) string {
 	text := c.leadIn + ", arrivals" + enclosed(" in ", c.group, "") + " wait for a free client (" + units.Share(c.Value) +
 		" of latency), so the result reflects the " + c.clients() + " as well as the protocol"
-	if c.Detail == caveat.Contended {
+	if c.Detail == Contended {
 		text += "; because of conflicts, more clients may not help"
 	}
 	return text
@@ -79,7 +85,7 @@ func unequalSettings(c statement) string {
 	for setting := range strings.SplitSeq(c.Detail, ",") {
 		all = append(all, cmp.Or(advantages[setting], "chose its own "+setting))
 	}
-	return "unlike " + c.rival + ", " + c.side + " " + prose.JoinAnd(all) + ". That may explain its lead"
+	return "unlike " + c.rival + ", " + c.side + " " + joinAnd(all) + ". That may explain its lead"
 }
 
 func overloaded(c statement) string {
@@ -91,7 +97,7 @@ func overloaded(c statement) string {
 		text += " overall"
 	}
 	if c.ThresholdNS > 0 {
-		text += " " + prose.Unbroken("(over "+units.Time(c.ThresholdNS)+")")
+		text += " " + unbroken("(over "+units.Time(c.ThresholdNS)+")")
 	}
 	return text
 }
@@ -117,38 +123,39 @@ func worseGroup(c statement) string {
 	return "the " + m.Label + enclosed(" of ", c.group, "") + " is " + m.Format(c.Value) + " under " + c.side + ", but " + m.Format(c.RivalValue) + " under " + c.rival
 }
 
-// work says what a side left undone.
-func work(c statement) string {
-	share, requests := units.Share(c.Value), cmp.Or(c.group, "its requests")
-	text := map[caveat.Kind]string{
-		caveat.MissingClass: "committed no request" + enclosed(" of ", c.group, ""),
-		caveat.GivenUp:      "abandoned " + share + " of " + requests,
-		caveat.RolledBack:   "rolled back or failed " + share + " of " + requests,
-		caveat.OtherMix:     "has " + share + " of its commits in " + requests,
-	}[c.Kind]
+// sideThat says what a side left undone, and why.
+func (c statement) sideThat(did string) string {
+	return c.side + " " + did + enclosed("; main abort reason: ", c.Detail, "")
+}
+
+func (c statement) shareOfRequests() string {
+	return units.Share(c.Value) + " of " + cmp.Or(c.group, "its requests")
+}
+
+func (c statement) againstRival() string {
+	return enclosed(", against "+units.Share(c.RivalValue)+" for ", c.rival, "")
+}
+
+func missingClass(c statement) string {
+	return c.sideThat("committed no request" + enclosed(" of ", c.group, "") + enclosed(", unlike ", c.rival, ""))
+}
+
+func givenUp(c statement) string {
+	text := "abandoned " + c.shareOfRequests()
 	if c.Rejected == 1 {
-		text = c.Sprintf("rejected %s of %s at %v", share, requests, message.Setting("max-open"))
+		text = c.Sprintf("rejected %s at %v", c.shareOfRequests(), message.Setting("max-open"))
 	} else if c.Rejected > 0 {
 		text = c.Sprintf("rejected (%v) or %s", message.Setting("max-open"), text)
 	}
-	switch {
-	case c.Rival == "" && c.Kind == caveat.GivenUp:
-		text += ", which latencies leave out"
-	case c.Rival == "":
-	case c.Kind == caveat.MissingClass:
-		text += ", unlike " + c.rival
-	default:
-		text += ", against " + units.Share(c.RivalValue) + " for " + c.rival
-	}
-	return c.side + " " + text + enclosed("; main abort reason: ", c.Detail, "")
+	return c.sideThat(text + cmp.Or(c.againstRival(), ", which latencies leave out"))
 }
 
 func noPeak(c statement) string {
 	why := "is stable at no load"
 	if c.Group != "" {
-		why = "cannot be tested for " + prose.Unbroken(c.Detail) + ", because the class has too few commits in the search"
+		why = "cannot be tested for " + unbroken(c.Detail) + ", because the class has too few commits in the search"
 	} else if c.Detail != "" {
-		why = "meets " + prose.Unbroken(c.Detail) + " at no load"
+		why = "meets " + unbroken(c.Detail) + " at no load"
 	}
 	return c.side + " " + why + "; it is shown with " + c.clients()
 }
@@ -176,8 +183,8 @@ func phaseBacklog(c statement) string {
 	}
 }
 
-// group returns a text such as "class long", "zone tokyo" or "phase sale", or "" for all requests.
-func group(c caveat.Caveat) string {
+// GroupName returns a text such as "class long", "zone tokyo" or "phase sale", or "" for all requests.
+func (c Caveat) GroupName() string {
 	if phase, ok := strings.CutPrefix(c.Group, metric.PhasePrefix); ok {
 		return "phase " + phase
 	}
@@ -201,4 +208,15 @@ func enclosed(before, text, after string) string {
 		return ""
 	}
 	return before + text + after
+}
+
+func quoted(name string) string { return "`" + name + "`" }
+
+// unbroken keeps text on one line.
+func unbroken(text string) string { return strings.ReplaceAll(text, " ", layout.NoBreak) }
+
+// joinAnd joins items as in "a, b and c". REQUIRES: there is one.
+func joinAnd(items []string) string {
+	last := len(items) - 1
+	return enclosed("", strings.Join(items[:last], ", "), " and ") + items[last]
 }

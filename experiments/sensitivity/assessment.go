@@ -7,15 +7,15 @@ import (
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/sensreport"
-	"interleave/reports/render/caveattext"
+	"interleave/reports/finding"
 )
 
-// finding is what a trial does to one lead.
-type finding struct {
+// assessment is what a trial does to one lead.
+type assessment struct {
 	state     state
 	reason    string                // why it is undecided
 	untested  bool                  // it is undecided because its runs allow no test
-	caveats   caveat.List           // of its runs, if they leave it undecided or it had all fresh seeds
+	caveats   finding.Caveats       // of its runs, if they leave it undecided or it had all fresh seeds
 	threshold *sensreport.Threshold // of a reversal along a numeric setting
 }
 
@@ -31,8 +31,8 @@ const (
 )
 
 // inconclusive returns the finding of a comparison in which neither row is shown to lead.
-func inconclusive(c *comparison) finding {
-	f := finding{state: undecided, reason: c.a.Name + " and " + c.b.Name + " do not differ significantly"}
+func inconclusive(c *comparison) assessment {
+	f := assessment{state: undecided, reason: c.a.Name + " and " + c.b.Name + " do not differ significantly"}
 	switch {
 	case c.untestable():
 		f = undecidedBy(c.test().Caveats)
@@ -45,17 +45,17 @@ func inconclusive(c *comparison) finding {
 	return f
 }
 
-func undecidedBy(caveats caveat.List) finding {
+func undecidedBy(caveats finding.Caveats) assessment {
 	var marks []string
-	for _, same := range caveats.ByKind(caveattext.Kinds()) {
-		marks = append(marks, caveattext.Mark(same[0].Kind))
+	for _, same := range caveats.ByKind() {
+		marks = append(marks, finding.Mark(same[0].Kind))
 	}
-	return finding{state: undecided, reason: strings.Join(marks, ", "), caveats: caveats}
+	return assessment{state: undecided, reason: strings.Join(marks, ", "), caveats: caveats}
 }
 
 // disqualification returns why the second row of a pair cannot win whatever its lead. c compares the two. Among tied
 // rows, a weaker guarantee is no obstacle, because there is no ranking that it would overturn.
-func (q *question) disqualification(c *comparison, p pair) caveat.List {
+func (q *question) disqualification(c *comparison, p pair) finding.Caveats {
 	side := func(v *rank.Variant) caveat.Side { return caveat.Side{Name: v.Name, Runs: v.Runs} }
-	return slices.DeleteFunc(caveat.AgainstIn(c.b.By.Metric(), side(c.b), side(c.a)), func(x caveat.Caveat) bool { return q.isTie(p) && !x.OtherWork() })
+	return slices.DeleteFunc(caveat.AgainstIn(c.b.By.Metric(), side(c.b), side(c.a)), func(x finding.Caveat) bool { return q.isTie(p) && !x.OtherWork() })
 }

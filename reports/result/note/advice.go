@@ -36,7 +36,10 @@ func (c Changes) Message() message.Message {
 			set = append(set, message.SettingValue(x.Setting, x.Value))
 		}
 	}
-	return slices.Concat(message.Join(set, " "), optional(" without ", message.Join(omitted, " and "), ""))
+	if omitted == nil {
+		return message.Join(set, " ")
+	}
+	return message.Sprintf("%v without %v", message.Join(set, " "), message.Join(omitted, " and "))
 }
 
 // String returns the flags that make the changes.
