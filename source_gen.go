@@ -125,7 +125,6 @@ import "embed"
 //go:embed reports/render/caltext/*[^_]????.go
 //go:embed reports/render/caption/*[^_]????.go reports/render/caption/*[^t].go
 //go:embed reports/render/changes/*[^_]????.go reports/render/changes/*[^t].go reports/render/changes/text.go
-//go:embed reports/render/chartkind/*[^_]????.go reports/render/chartkind/*[^t].go
 //go:embed reports/render/charts/*[^_]????.go reports/render/charts/*[^t].go
 //go:embed reports/render/draw/*[^_]????.go reports/render/draw/*[^t].go reports/render/draw/text.go
 //go:embed reports/render/export/*[^_]????.go reports/render/export/*[^t].go

@@ -14,6 +14,8 @@ import (
 	"interleave/nodes/servicenode"
 	"interleave/nodes/storage"
 	"interleave/txnproto"
+	_ "interleave/txnproto/commit/calvin" // the default executor
+	"interleave/txnproto/engine/commitwire"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -54,7 +56,7 @@ var _ ReplicationHost = (*Cluster)(nil)
 func NewCluster(cfg Config) *Cluster {
 	cfg.Protocol = cfg.Protocol.Under(cfg.Params)
 	if cfg.CommitProtocol == nil {
-		cfg.CommitProtocol = DefaultCommit(cfg.Protocol)
+		cfg.CommitProtocol = commitwire.DefaultProtocol(cfg.Protocol)
 	}
 	exec := cfg.execution()
 	if exec.atEveryReplica {

@@ -70,7 +70,7 @@ type Config struct {
 
 	Protocol *txnproto.Protocol
 	Params   txnproto.Params
-	// CommitProtocol is the atomic commit protocol. If it is nil, DefaultCommit selects one.
+	// CommitProtocol is the atomic commit protocol. If it is nil, commitwire.DefaultProtocol selects one.
 	CommitProtocol *commit.Protocol
 	ReadPath       ReadPath
 	// Staleness is the bound of ReadFollower. The clients need the same; see client.Config.

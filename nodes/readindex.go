@@ -20,6 +20,18 @@ const (
 	ReadFollower                 // as ReadLease, but any replica serves read-only transactions; see followerreads.go
 )
 
+// ReadPathNamed returns the read path that a value of the setting read-path selects.
+func ReadPathNamed(name string) ReadPath {
+	switch name {
+	case "read-index":
+		return ReadIndex
+	case "follower":
+		return ReadFollower
+	default:
+		return ReadLease
+	}
+}
+
 // leaderConfirmer is implemented by a Replication that supports ReadIndex.
 type leaderConfirmer interface {
 	// ConfirmLeader starts a round of heartbeats, which writes nothing to disk. It calls done from

@@ -15,6 +15,7 @@ import (
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/nodes/runevent"
+	"interleave/nodes/storage"
 	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
 	"interleave/sim/internal/dedicated"
@@ -150,7 +151,7 @@ func (r *run) assemble() error {
 	}
 	r.params, r.guarantee = params, r.checkedProtocol().Promised(params)
 	for _, w := range r.workloads.Instances { // They have the same data, and thus the same placement.
-		if r.placement, err = nodes.Place(w, s.Placement, s.Shards); err != nil {
+		if r.placement, err = storage.Place(w, s.Placement, s.Shards); err != nil {
 			return err
 		}
 	}
@@ -210,7 +211,7 @@ func (r *run) assemble() error {
 	config := nodes.Config{
 		Loop: r.loop, Net: r.net, Seed: s.Seed, Workload: r.workload, Placement: r.placement,
 		Shards: s.Shards, Replicas: s.CopiesOfShard(), Machines: s.Machines, ReplicaNodes: replicaNodes(r.zones, s), ParallelLeaderSync: s.SyncsInParallel(),
-		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: s.LeaderReads(), Staleness: s.MaxStaleness(),
+		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: nodes.ReadPathNamed(s.ReadPath), Staleness: s.MaxStaleness(),
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		CPUMessage: s.CPUMessage, CPUWakeup: s.CPUWakeup, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
 		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),

@@ -91,7 +91,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	}
 	h.CPUMessage, h.MessageEnds, h.CPUApply, h.Followers = s.CPUMessage, r.chargeableEnds(), s.CPUApply, h.Replicas/2
 	// The rows of a scan are estimated from the leader's store, which a follower read may lack during a fault.
-	if !s.HasFailures() || s.LeaderReads() != nodes.ReadFollower {
+	if !s.HasFailures() || nodes.ReadPathNamed(s.ReadPath) != nodes.ReadFollower {
 		h.CPURow, h.Shards = s.CPURow, uint64(s.Shards)
 	}
 	for _, stage := range r.protocol.Stages {

@@ -9,6 +9,7 @@ import (
 
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -105,7 +106,7 @@ func TestUndeclaredTimestampsAreRefused(t *testing.T) {
 	if err := run.Set("timestamps", "oracle"); err != nil {
 		t.Fatal(err)
 	}
-	if err := run.Validate(); err == nil || !strings.Contains(err.Error(), "Protocol.Draws") {
+	if _, err := sim.Run(t.Context(), run, sim.Options{}); err == nil || !strings.Contains(err.Error(), "Protocol.Draws") {
 		t.Errorf("got %v, want the missing declaration", err)
 	}
 }

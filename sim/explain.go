@@ -53,7 +53,7 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	for _, d := range []*rng.Dist{&s.CPUOp, &s.CPUCommit, &s.Fsync, &s.PageIO, &s.OracleService} {
 		*d = rng.Constant(min(d.Mean(), rng.LongestParam))
 	}
-	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate()); err != nil {
+	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate(), CheckTimestamps(&s)); err != nil {
 		return nil, err
 	}
 	estimate := footprint.Of(&s)

@@ -51,7 +51,7 @@ func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
 		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
 		Rate: s.Rate, Loss: s.Loss,
-		FullyReplicated: s.FullyReplicated(), LeaderReads: s.LeaderReads(), Timestamps: s.Timestamps, Retry: s.Retry, Policies: s.Policies(),
+		FullyReplicated: s.FullyReplicated(), LeaderReads: nodes.ReadPathNamed(s.ReadPath), Timestamps: s.Timestamps, Retry: s.Retry, Policies: s.Policies(),
 		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
 		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,

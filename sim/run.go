@@ -49,7 +49,7 @@ func TuneProcess() { process.Tune() }
 // Run panics if an internal invariant of the simulator or a protocol is violated. Raft
 // goroutines may then leak.
 func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
-	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate()); err != nil {
+	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate(), CheckTimestamps(&s)); err != nil {
 		return nil, err
 	}
 	if s.Peak {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"interleave/internal/kernel/rng"
-	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -100,7 +100,7 @@ func distributedShare(t *testing.T, run spec.Run) float64 {
 	if w, ok := w.(interface{ Close() }); ok {
 		defer w.Close()
 	}
-	placement, err := nodes.Place(w, run.Placement, run.Shards)
+	placement, err := storage.Place(w, run.Placement, run.Shards)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"interleave/internal/base/sheet"
-	"interleave/reports/render/namedrows"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
 // namedRows are the variants of protocols that the spec file names. A table may use such a name wherever it may name a
 // protocol. The measurement is then predicted by a spec that has only this row.
-type namedRows []namedrows.Row
+type namedRows []result.Row
 
 func (s Source) namedRows() namedRows {
 	loaded, err := s.load(s.Flags)
@@ -22,8 +22,8 @@ func (s Source) namedRows() namedRows {
 	return loaded.Rows()
 }
 
-func protocolOf(r namedrows.Row) string {
-	p, _ := spec.ProtocolNamed(strings.Fields(r.Variant)[0]) // the spec has validated it
+func protocolOf(r result.Row) string {
+	p, _ := spec.ProtocolNamed(strings.Fields(r.Definition)[0]) // the spec has validated it
 	return p.Name
 }
 
@@ -35,7 +35,7 @@ func (rows namedRows) spelled(w words, protocol string) (name string) {
 		if w == nil || own.key() != w.key() {
 			continue
 		}
-		isOnlyRow := !slices.ContainsFunc(rows, func(o namedrows.Row) bool { return (protocolOf(o) == protocol) != (o == r) })
+		isOnlyRow := !slices.ContainsFunc(rows, func(o result.Row) bool { return (protocolOf(o) == protocol) != (o == r) })
 		if slices.Equal(own, w) && !isOnlyRow {
 			return r.Name
 		}
@@ -48,9 +48,9 @@ func (rows namedRows) spelled(w words, protocol string) (name string) {
 
 // selecting returns the settings that select the row with a name, or nil if there is none.
 func (rows namedRows) selecting(name string) (s Settings) {
-	if i := slices.IndexFunc(rows, func(r namedrows.Row) bool { return r.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(rows, func(r result.Row) bool { return r.Name == name }); i >= 0 {
 		s.Add(protocolName, protocolOf(rows[i]))
-		s.Add(rowsName, name+" = "+rows[i].Variant)
+		s.Add(rowsName, name+" = "+rows[i].Definition)
 	}
 	return s
 }

@@ -1,6 +1,7 @@
 package sensitivity
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/sensreport"
 	"interleave/reports/result"
+	"interleave/sim"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
@@ -89,7 +91,8 @@ func (l *sampler) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) 
 	if l.by.Metric().Total && base.ExtendsRequests() { // totals are comparable only over equal lengths
 		method = append(method, spec.Change{Setting: "requests", Value: strconv.Itoa(base.Requests)})
 	}
-	return l.spec.Vary(base, append(method, changes...)...)
+	varied, err := l.spec.Vary(base, append(method, changes...)...)
+	return varied, cmp.Or(err, sim.CheckTimestamps(&varied))
 }
 
 // missingRuns returns the runs of a sample whose results its series lacks. REQUIRES: if it asks for its peak, findPeaks

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/parts"
+	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -29,7 +30,7 @@ func partSettings() []setting {
 func usableParts(base *spec.Run, name string, values []string) []string {
 	return slices.DeleteFunc(slices.Clone(values), func(v string) bool {
 		r := base.Clone()
-		return r.Set(name, v) != nil || r.FixedSettings()[name] != "" || r.Validate() != nil || sameAsDefault(&r, name)
+		return r.Set(name, v) != nil || r.FixedSettings()[name] != "" || r.Validate() != nil || sim.CheckTimestamps(&r) != nil || sameAsDefault(&r, name)
 	})
 }
 

@@ -12,9 +12,9 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/netsim"
-	"interleave/nodes"
 	"interleave/sim/spec/quantity"
 	"interleave/txnproto"
+	"interleave/txnproto/engine/commitwire"
 	"interleave/txnproto/engine/execmode"
 	"interleave/txnproto/engine/policies"
 )
@@ -284,7 +284,7 @@ func (r *Run) IsDesignChoice(c Change) bool {
 	if c.Setting == "commit" {
 		controller := r.controller(protocol)
 		if needsNone := r.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
-			own = nodes.DefaultCommit(controller).Name
+			own = commitwire.DefaultProtocol(controller).Name
 		}
 	}
 	if c.Setting == rpcsInFlightName && protocol.Defaults[logWritesName] == writesAsync {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"interleave/internal/base/message"
-	"interleave/reports/analysis/rank"
+	"interleave/internal/base/settingtable"
 )
 
 const seedName, autoSeeds = "seed", "auto"
@@ -19,7 +19,7 @@ func (a assignments) seeds() (all []string) {
 	if !slices.Contains(a[seedName].values, autoSeeds) {
 		return a[seedName].values
 	}
-	for i := range rank.FirstSeeds {
+	for i := range settingtable.FirstSeeds {
 		all = append(all, strconv.Itoa(i+1))
 	}
 	return all

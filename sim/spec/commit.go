@@ -3,12 +3,12 @@ package spec
 import (
 	"slices"
 
-	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/commit/coordinatorlog"
 	"interleave/txnproto/commit/twophase"
 	"interleave/txnproto/engine/commitpath"
+	"interleave/txnproto/engine/commitwire"
 )
 
 // commitNames returns the values of the setting commit.
@@ -30,7 +30,7 @@ func (r *Run) AtomicCommit() *commit.Protocol {
 	if p, ok := commit.Named(r.Commit); ok {
 		return p
 	}
-	return nodes.DefaultCommit(r.controller(txnproto.MustProtocol(r.Protocol)))
+	return commitwire.DefaultProtocol(r.controller(txnproto.MustProtocol(r.Protocol)))
 }
 
 // controller returns the concurrency control protocol p as adapted to the run's parameters and write path.

@@ -10,7 +10,6 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
-	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/engine/client"
@@ -91,11 +90,11 @@ func (c *compatibility) checkWritePath() error {
 
 // checkReadPath rejects unsafe follower reads, and read-index if the log already confirms leadership.
 func (c *compatibility) checkReadPath() error {
-	if c.run.LeaderReads() == nodes.ReadFollower {
+	if c.run.ReadPath == readFollower {
 		return c.checkFollowerReads()
 	}
-	if execmode.Of(c.protocol).LogsReads() && c.run.LeaderReads() == nodes.ReadIndex {
-		return c.incompatible("read-path", "protocol", "orders its reads through the replicated log", readPathNames[nodes.ReadLease])
+	if execmode.Of(c.protocol).LogsReads() && c.run.ReadPath == readIndex {
+		return c.incompatible("read-path", "protocol", "orders its reads through the replicated log", readLease)
 	}
 	return nil
 }
@@ -123,7 +122,7 @@ func (c *compatibility) checkFollowerReads() error {
 	default:
 		return nil
 	}
-	return c.incompatible("read-path", other, reason, readPathNames[nodes.ReadLease])
+	return c.incompatible("read-path", other, reason, readLease)
 }
 
 // checkPageWrites rejects page-writes=commit (the force policy) if the protocol's commits never wait for the

@@ -2,10 +2,8 @@ package spec
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
-	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/engine/client"
@@ -53,14 +51,9 @@ func (r *Run) SyncsInParallel() bool { return r.LeaderSync == syncParallel }
 // the concurrency control checks (locks, validation, timestamps) of the operations before it.
 func (r *Run) ChecksInBackground() bool { return r.BatchChecks == checksBackground }
 
-// LeaderReads returns the run's read path. An empty ReadPath is the default.
-func (r *Run) LeaderReads() nodes.ReadPath {
-	return nodes.ReadPath(max(0, slices.Index(readPathNames, r.ReadPath)))
-}
-
 // MaxStaleness returns the staleness bound of follower reads, or 0 under another read path.
 func (r *Run) MaxStaleness() time.Duration {
-	if r.LeaderReads() != nodes.ReadFollower {
+	if r.ReadPath != readFollower {
 		return 0
 	}
 	return cmp.Or(r.Staleness, defaultStaleness)

@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/names"
-	"interleave/reports/render/chartkind"
+	"interleave/internal/base/settingtable"
 )
 
 // metadataFields returns the settings that describe the experiment as a whole, which a Run does not store. Of
@@ -62,7 +62,7 @@ func checkFigureWidth(text string) error {
 
 const noFigures = "none"
 
-func figureChoices() []string { return append(chartkind.All(), noFigures) }
+func figureChoices() []string { return append(slices.Clone(settingtable.FigureKinds), noFigures) }
 
 // Figures returns the kinds of chart to write to an output directory: those that the spec names, or else the default
 // ones.

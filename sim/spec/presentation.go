@@ -8,13 +8,13 @@ import (
 
 	"interleave/internal/base/input/yamlfile"
 	"interleave/internal/base/settingtable"
-	"interleave/reports/render/namedrows"
+	"interleave/reports/result"
 )
 
 // LoadPresentation reads the keys of a saved spec that say how its results are shown. Unlike Load, it does not need the
 // spec's protocols, which may be in files that are not loaded. The spec that it returns therefore has no rows of its own,
 // and must not be expanded.
-func LoadPresentation(name string, data []byte) (*Spec, []namedrows.Row, error) {
+func LoadPresentation(name string, data []byte) (*Spec, []result.Row, error) {
 	data, _ = cutEmbeddedSQL(data)
 	body, err := yamlfile.Parse(name, data)
 	if err != nil {
@@ -32,9 +32,11 @@ func LoadPresentation(name string, data []byte) (*Spec, []namedrows.Row, error) 
 			}
 		}
 	}
-	var rows []namedrows.Row
-	for _, text := range texts {
-		rows = append(rows, namedrows.Parse(text))
+	var rows []result.Row
+	for i, text := range texts {
+		row := parseRow(text)
+		row.Position = i + 1
+		rows = append(rows, row)
 	}
 	s := New()
 	return s, rows, s.LoadMapping(name, kept)

@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 	"interleave/internal/kernel/netsim"
-	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
@@ -146,7 +146,7 @@ func (c *compatibility) checkHomes() error {
 }
 
 // Homes returns the home regions of the run, whose rows have the placement p. It returns nil if the run has none.
-func (r *Run) Homes(p nodes.Placement) (*txnproto.Homes, error) {
+func (r *Run) Homes(p storage.Placement) (*txnproto.Homes, error) {
 	if !r.hasHomes() {
 		return nil, nil
 	}
@@ -165,7 +165,7 @@ func (r *Run) Homes(p nodes.Placement) (*txnproto.Homes, error) {
 }
 
 // checkWorkloadHomes checks that the workload w can use the run's home regions.
-func checkWorkloadHomes(r *Run, w txnproto.Workload, p nodes.Placement) error {
+func checkWorkloadHomes(r *Run, w txnproto.Workload, p storage.Placement) error {
 	for _, name := range r.ReportedLocalities() {
 		if slices.Contains(w.Classes(), name) {
 			return fmt.Errorf("workload %s: class name %q is reserved in a run with home regions: want another name", r.Workload, name)

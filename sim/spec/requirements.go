@@ -6,7 +6,6 @@ import (
 	"interleave/internal/base/registry"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/fault"
-	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/engine/client"
@@ -84,7 +83,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.QuorumModel:     func(r *Run) bool { return r.Replication == "quorum" },
 	settingtable.RaftLibrary:     (*Run).usesRaft,
 	settingtable.Replicated:      (*Run).isReplicated,
-	settingtable.FollowerReads:   func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
+	settingtable.FollowerReads:   func(r *Run) bool { return r.ReadPath == readFollower },
 
 	settingtable.SeveralZones:    func(r *Run) bool { return r.hasZones(2) },
 	settingtable.ThreeZones:      func(r *Run) bool { return r.hasZones(3) },

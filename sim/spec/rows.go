@@ -11,7 +11,8 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/parts"
-	"interleave/reports/render/namedrows"
+	"interleave/internal/base/settingtable"
+	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/policies"
 	"interleave/workloads/pgbench"
@@ -27,11 +28,30 @@ func rowsField() Field {
 	}
 }
 
+// colourKeys are the spellings of the word with which a row chooses its colour.
+var colourKeys = []string{"colour", "color"}
+
+// parseRow splits an entry of the setting rows, such as "Ours = 2pl victim=oldest colour=red". It validates nothing, and
+// leaves the position unset.
+func parseRow(text string) result.Row {
+	name, definition, _ := strings.Cut(text, " = ")
+	row := result.Row{Name: name, Definition: definition}
+	words := strings.Fields(definition)
+	for i, word := range words {
+		if key, value, _ := strings.Cut(word, "="); i > 0 && value != "" && slices.Contains(colourKeys, key) {
+			row.Definition = strings.Join(slices.Delete(words, i, i+1), " ")
+			row.Colour = strings.ToLower(value)
+			break
+		}
+	}
+	return row
+}
+
 // splitRow checks the name, the protocol and the colour of a row. It cannot check the settings, because fieldTable refers to it, which
 // would create an initialization cycle.
-func splitRow(text string) (namedrows.Row, *txnproto.Protocol, error) {
-	row := namedrows.Parse(text)
-	words := strings.Fields(row.Variant)
+func splitRow(text string) (result.Row, *txnproto.Protocol, error) {
+	row := parseRow(text)
+	words := strings.Fields(row.Definition)
 	if len(words) == 0 {
 		f := rowsField()
 		return row, nil, f.invalid(text)
@@ -42,19 +62,20 @@ func splitRow(text string) (namedrows.Row, *txnproto.Protocol, error) {
 	}
 	switch {
 	case row.Colour == "":
-	case slices.ContainsFunc(namedrows.ColourKeys, func(key string) bool { return hasParam(p.Params, key) && strings.Contains(text, " "+key+"=") }):
-		row = namedrows.Row{Name: row.Name, Variant: strings.TrimPrefix(text, row.Name+" = ")}
-	case !slices.Contains(namedrows.Colours, row.Colour):
-		return row, nil, fmt.Errorf("%s: %s: colour: %.80q is not allowed: want one of %s", rowsName, row.Name, row.Colour, strings.Join(namedrows.Colours, ", "))
+	case slices.ContainsFunc(colourKeys, func(key string) bool { return hasParam(p.Params, key) && strings.Contains(text, " "+key+"=") }):
+		row = result.Row{Name: row.Name, Definition: strings.TrimPrefix(text, row.Name+" = ")}
+	case !slices.Contains(settingtable.RowColours, row.Colour):
+		return row, nil, fmt.Errorf("%s: %s: colour: %.80q is not allowed: want one of %s", rowsName, row.Name, row.Colour, strings.Join(settingtable.RowColours, ", "))
 	}
 	return row, p, nil
 }
 
 // Rows returns the named rows of the experiment, or nil.
-func (s *Spec) Rows() []namedrows.Row {
-	var rows []namedrows.Row
-	for _, text := range s.given[rowsName].values {
+func (s *Spec) Rows() []result.Row {
+	var rows []result.Row
+	for i, text := range s.given[rowsName].values {
 		row, _, _ := splitRow(text) // the parser has validated it
+		row.Position = i + 1
 		rows = append(rows, row)
 	}
 	return rows
@@ -82,7 +103,7 @@ func (a assignments) parseRows() (rows []namedRow, err error) {
 	for _, text := range a[rowsName].values {
 		split, protocol, _ := splitRow(text) // the parser has validated it
 		row := namedRow{name: split.Name, text: text, protocol: protocol, given: assignments{}}
-		for _, word := range joinValues(strings.Fields(split.Variant)[1:]) {
+		for _, word := range joinValues(strings.Fields(split.Definition)[1:]) {
 			if err := row.assign(word); err != nil {
 				return nil, row.errorIn(err)
 			}
@@ -120,7 +141,7 @@ func isRowDesign(setting string) bool {
 // assign parses NAME=VALUE. NAME is a parameter of the row's protocol, or else a setting, or else a workload parameter.
 func (row *namedRow) assign(word string) error {
 	name, value, ok := strings.Cut(word, "=")
-	if slices.Contains(namedrows.ColourKeys, name) && !hasParam(row.protocol.Params, name) { // splitRow has taken the first
+	if slices.Contains(colourKeys, name) && !hasParam(row.protocol.Params, name) { // splitRow has taken the first
 		return fmt.Errorf("%q is not allowed: want one colour, such as %s=red", word, name)
 	}
 	if !ok {

@@ -168,7 +168,7 @@ func TestAColourIsNoPartOfARun(t *testing.T) {
 	if err := s.Load("rows.yaml", []byte("rows: [A = occ color=Red pipeline=true]")); err != nil {
 		t.Fatal(err)
 	}
-	if got := fmt.Sprint(s.Rows()); got != "[{A occ pipeline=true red}]" {
+	if got := fmt.Sprint(s.Rows()); got != "[{A 1 occ pipeline=true red}]" {
 		t.Errorf("got the rows %s", got)
 	}
 	for row, want := range map[string]string{

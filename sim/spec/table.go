@@ -41,6 +41,10 @@ const (
 	writeImmediate = "immediate"
 	writeBuffered  = "buffered"
 
+	readLease    = "lease"
+	readIndex    = "read-index"
+	readFollower = "follower"
+
 	initialLeadersName = "initial-leaders"
 	leadersElected     = "elected"
 	leadersPreset      = "preset"
@@ -56,9 +60,6 @@ const (
 	dedicatedName       = "dedicated-clients"
 	serviceFailoverName = "service-failover"
 )
-
-// readPathNames lists the values of the setting read-path, indexed by nodes.ReadPath.
-var readPathNames = []string{"lease", "read-index", "follower"}
 
 // These are the defaults that other code computes with.
 var (
@@ -371,7 +372,7 @@ func clusterFields() []Field {
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
 			Name: "read-path", Group: groupCluster, alternatives: usualValues,
-			Choices: oneOf(readPathNames...),
+			Choices: oneOf(readLease, readIndex, readFollower),
 			Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
 		}, func(r *Run) *string { return &r.ReadPath }),
 		durationField(Field{

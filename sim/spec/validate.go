@@ -3,17 +3,13 @@ package spec
 import (
 	"errors"
 	"maps"
-	"runtime"
 	"time"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/protofile"
-	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
-	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/sim/internal/dedicated"
 	"interleave/txnproto"
-	"interleave/txnproto/conformance/draws"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/execmode"
 	"interleave/workloads"
@@ -32,7 +28,7 @@ func (r *Run) Validate() error { return validateRun(r, &workloadCache{}) }
 func validateRun(r *Run, cache *workloadCache) error {
 	v := validator{run: r}
 	v.protocol, _ = txnproto.ProtocolNamed(r.Protocol)
-	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, v.checkDraws, r.CheckClockRange} {
+	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, r.CheckClockRange} {
 		if err := check(); err != nil {
 			return err
 		}
@@ -97,23 +93,6 @@ func (v *validator) checkProtocol() error {
 }
 
 func (v *validator) checkParts() error { return checkCompatibility(v.run) }
-
-// checkDraws rejects a protocol of another module that would get its timestamps for free, while its rivals pay for them.
-func (v *validator) checkDraws() error {
-	if runtime.GOOS == "js" { // The web page has no other modules, and so need not load the mock host.
-		return nil
-	}
-	r, p := v.run, v.protocol
-	isFile := protofile.Named(r.Protocol) != nil // it has been given the timestamps that it uses
-	if _, external := registry.Extended(registry.Protocol, r.Protocol); !external || isFile || r.Timestamps == client.FromCounter || p.System != nil {
-		return nil
-	}
-	if missing := draws.Undeclared(p); missing != 0 {
-		return message.ErrorIn("protocol", "%s decides conflicts by timestamps that it does not declare, so it would not pay for %v: want Protocol.Draws to declare one %s",
-			p.Name, message.Name("timestamps", r.Timestamps.String()), missing)
-	}
-	return nil
-}
 
 // ElectionBound is the time limit for electing the first leaders.
 const ElectionBound = time.Minute
@@ -184,7 +163,7 @@ func checkWorkload(r *Run) error {
 
 func checkWorkloadUse(r *Run, set *phases.Set) error {
 	for _, w := range set.Instances {
-		placement, err := nodes.Place(w, r.Placement, r.Shards)
+		placement, err := storage.Place(w, r.Placement, r.Shards)
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/nodes/servicenode"
+	"interleave/nodes/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/wire"
@@ -74,7 +75,7 @@ func (b *Bench) buildCluster(network netsim.Config, c nodes.Config, services []s
 	if c.Net, err = netsim.New(b.loop, 1, network); err != nil {
 		return err
 	}
-	if c.Placement, err = nodes.Place(c.Workload, "range", 1); err != nil {
+	if c.Placement, err = storage.Place(c.Workload, "range", 1); err != nil {
 		return err
 	}
 	c.Loop, c.Seed = b.loop, 1

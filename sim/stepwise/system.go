@@ -167,7 +167,7 @@ func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *sy
 	}
 	config := nodes.Config{
 		Workload: r.workload, Protocol: &traced, Params: params, CommitProtocol: atomicCommit,
-		ReadPath: s.LeaderReads(), BufferedWrites: s.BuffersWrites(), Oracle: oracle, Installs: trace,
+		ReadPath: nodes.ReadPathNamed(s.ReadPath), BufferedWrites: s.BuffersWrites(), Oracle: oracle, Installs: trace,
 	}
 	if stamping.NodeClocks != nil {
 		config.ClockCommit = protocol.ClockCommit

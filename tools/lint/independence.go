@@ -39,6 +39,16 @@ var sharedWithCluster = []string{
 // and the rules of which locks a program needs.
 var sharedClientNames = strings.Fields("AttemptRecord RequestRecord Ending EndCommitted EndRolledBack EndGivenUp Retry Growth LockSet ShardLock")
 
+// specPackage validates settings. Every program that only reads or writes a spec links all that it depends on.
+const specPackage = "sim/spec"
+
+// beyondSpec are the packages that specPackage must not depend on, even through others: those that execute a protocol,
+// compare results or render them.
+var beyondSpec = zone{
+	"nodes", "!nodes/storage", "txnproto/internal/mockhost", "txnproto/conformance", "reports/render", "reports/internal",
+	"reports/analysis/caveat", "reports/analysis/dimension", "reports/analysis/gate", "reports/analysis/rank", "reports/analysis/runset",
+}
+
 // faces maps a package of the kernel to the public one that exports a part of it.
 var faces = map[string]string{"internal/kernel/event": "sim/event", "internal/kernel/rng": "sim/rng"}
 
@@ -86,8 +96,31 @@ func openToExtensions(dir string) bool {
 	return public.holds(dir)
 }
 
+// checkBelowSpec reports each import through which specPackage first reaches a package of beyondSpec.
+func checkBelowSpec(m *Module) []Finding {
+	imported := map[string][]string{}
+	checkImports(m, func(from, to string) string {
+		imported[from] = append(imported[from], to)
+		return ""
+	})
+	below := []string{specPackage}
+	for i := 0; i < len(below); i++ {
+		for _, dir := range imported[below[i]] {
+			if !beyondSpec.holds(dir) && !slices.Contains(below, dir) {
+				below = append(below, dir)
+			}
+		}
+	}
+	return checkImports(m, func(from, to string) string {
+		if slices.Contains(below, from) && beyondSpec.holds(to) {
+			return specPackage + " must not depend on the cluster, the mock host, the comparison of results or their rendering"
+		}
+		return ""
+	})
+}
+
 func checkIndependence(m *Module) []Finding {
-	out := checkImports(m, againstIndependence)
+	out := append(checkImports(m, againstIndependence), checkBelowSpec(m)...)
 	exported := faceNames(m)
 	for _, p := range m.Packages {
 		if !under(p.Dir, realCluster) && !writtenAsExtension(p.Dir) {

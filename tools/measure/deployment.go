@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -60,7 +60,7 @@ func workloadOf(run *spec.Run) (txnproto.Workload, error) {
 	if p, ok := w.(txnproto.Pipeliner); ok && run.Pipeline {
 		p.Pipeline()
 	}
-	_, err = nodes.Place(w, run.Placement, run.Shards) // a workload may choose its keys by shard
+	_, err = storage.Place(w, run.Placement, run.Shards) // a workload may choose its keys by shard
 	return w, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -144,7 +145,7 @@ type postgresCluster struct {
 }
 
 func startPostgres(ctx context.Context, dir string, n *network, run *spec.Run, w txnproto.Workload) (cluster, error) {
-	placement, badPlacement := nodes.Place(w, run.Placement, run.Shards)
+	placement, badPlacement := storage.Place(w, run.Placement, run.Shards)
 	policy, badPolicy := lockPolicyOf(run)
 	c := &postgresCluster{run: run, workload: w, placement: placement, policy: policy}
 	err := cmp.Or(badPlacement, badPolicy)

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/kernel/netsim"
 	"interleave/nodes"
+	"interleave/nodes/storage"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
@@ -32,7 +33,7 @@ func layoutOptions(h *history.Header) (history.Options, error) {
 	if err != nil {
 		return history.Options{}, err
 	}
-	p, err := nodes.Place(w, runs[0].Placement, runs[0].Shards)
+	p, err := storage.Place(w, runs[0].Placement, runs[0].Shards)
 	if err != nil {
 		return history.Options{}, err
 	}

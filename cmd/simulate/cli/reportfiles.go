@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/render/caption"
-	"interleave/reports/render/charts"
 	"interleave/reports/render/figures"
 )
 
@@ -32,8 +32,8 @@ func (f *reportFiles) define(c *cobra.Command) {
 
 // defineCharts adds --charts to c.
 func (f *reportFiles) defineCharts(c *cobra.Command) {
-	c.Flags().Var(&f.charts, "charts", "with --figures or --out, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
-	completeWith(c, "charts", charts.Kinds())
+	c.Flags().Var(&f.charts, "charts", "with --figures or --out, write only these charts (comma-separated): "+strings.Join(settingtable.FigureKinds, ", "))
+	completeWith(c, "charts", settingtable.FigureKinds)
 }
 
 // prepare creates the directory of the charts, and checks that the files can be written. Commands
@@ -126,8 +126,8 @@ func (f *chartsFlag) String() string { return strings.Join(*f, ",") }
 
 func (f *chartsFlag) Set(s string) error {
 	for name := range strings.SplitSeq(input.Unquote(s), ",") {
-		kind := input.Choice(strings.TrimSpace(name), charts.Kinds())
-		if !slices.Contains(charts.Kinds(), kind) {
+		kind := input.Choice(strings.TrimSpace(name), settingtable.FigureKinds)
+		if !slices.Contains(settingtable.FigureKinds, kind) {
 			return errInvalidValue
 		}
 		*f = append(*f, kind)
@@ -138,4 +138,4 @@ func (f *chartsFlag) Set(s string) error {
 // Type implements pflag.Value.
 func (f *chartsFlag) Type() string { return "names" }
 
-func (f *chartsFlag) allowed() string { return "one or more of " + strings.Join(charts.Kinds(), ", ") }
+func (f *chartsFlag) allowed() string { return "one or more of " + strings.Join(settingtable.FigureKinds, ", ") }

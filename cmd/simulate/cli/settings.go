@@ -16,6 +16,7 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/protofile"
 	"interleave/reports/analysis/metric"
+	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/sim/spec/testbed"
 )
@@ -80,6 +81,9 @@ func (s *settingsFlags) expand(env *environment, runsOf func(*spec.Spec) ([]spec
 		return nil, nil, badf("seed: auto is only for a comparison by simulate run, without --until, --fixes or --follow: want a number, or numbers such as 1..5")
 	}
 	runs, err := runsOf(merged)
+	for i := 0; i < len(runs) && err == nil; i++ {
+		err = sim.CheckTimestamps(&runs[i])
+	}
 	if err != nil {
 		return nil, nil, bad(err)
 	}

@@ -134,6 +134,16 @@ var SweepRules = slices.Concat(Selectors, []string{"conditional"})
 // LayoutKeys names the keys of a spec that lay out its charts.
 var LayoutKeys = []string{"x", "panels", "relative-to", "y-scale", "figure-width"}
 
+// FigureKinds lists the values of the key figures, in the order in which the charts are drawn.
+var FigureKinds = []string{"throughput", "aborts", "latency", "starvation", "time", "reasons", "keys", "over-time", "load-curve", "latency-cdf", "map"}
+
+// RowColours lists the colours that an entry of the key rows can choose. The rows that choose none get them in this order,
+// in which neighbours differ in hue and in lightness.
+var RowColours = []string{"blue", "orange", "red", "green", "black", "purple", "teal", "pink", "brown", "olive", "grey", "sky"}
+
+// FirstSeeds and MostSeeds bound the number of seeds that the value auto of the setting seed stands for.
+const FirstSeeds, MostSeeds = 3, 24
+
 // OperationShares names the workload parameters that are fractions of the operations.
 var OperationShares = []string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"}
 

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -19,9 +20,6 @@ type look struct {
 // looks has the increments of the Pocock-type spending function of Lan and DeMets, ln(1 + (e−1)t), where t is the fraction of
 // the last look's seeds. Testing at the increment itself ignores that the looks are correlated, which is conservative.
 var looks = []look{{3, 0.194}, {6, 0.163}, {12, 0.262}, {24, 0.379}}
-
-// FirstSeeds and MostSeeds bound the number of automatic seeds.
-const FirstSeeds, MostSeeds = 3, 24
 
 // NextSeeds returns the number of seeds of the look after that with n, or n if there is none.
 func NextSeeds(n int) int {
@@ -93,7 +91,7 @@ func (c *Comparison) OpenCells() (n int) {
 		return 0
 	}
 	for i := range c.Configurations {
-		if s := c.Configurations[i].Standing(); s.Verdict() == TooLittleData && s.Open() != nil && len(s.Variants[0].Runs) < MostSeeds/2 {
+		if s := c.Configurations[i].Standing(); s.Verdict() == TooLittleData && s.Open() != nil && len(s.Variants[0].Runs) < settingtable.MostSeeds/2 {
 			n++
 		}
 	}

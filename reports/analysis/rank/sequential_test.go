@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/testutil/suite"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
@@ -15,11 +16,11 @@ func TestLooksSpendTheErrorRate(t *testing.T) {
 	spent := 0.0
 	for _, l := range looks {
 		spent += l.share
-		if want := math.Log(1 + (math.E-1)*float64(l.seeds)/MostSeeds); spent > want || spent < want-0.003 {
+		if want := math.Log(1 + (math.E-1)*float64(l.seeds)/settingtable.MostSeeds); spent > want || spent < want-0.003 {
 			t.Errorf("%d seeds have spent %v, want %v", l.seeds, spent, want)
 		}
 	}
-	if looks[0].seeds != FirstSeeds || NextSeeds(MostSeeds) != MostSeeds {
+	if looks[0].seeds != settingtable.FirstSeeds || NextSeeds(settingtable.MostSeeds) != settingtable.MostSeeds {
 		t.Errorf("the looks %v do not span the seeds", looks)
 	}
 }
@@ -30,7 +31,7 @@ func sample(random *rand.Rand, leads []float64, noise float64) (standings []Stan
 	var runs []*result.Result
 	seeds := make([]int, len(leads))
 	grow := func(cell int) {
-		for n := max(FirstSeeds, NextSeeds(seeds[cell])); seeds[cell] < n; seeds[cell]++ {
+		for n := max(settingtable.FirstSeeds, NextSeeds(seeds[cell])); seeds[cell] < n; seeds[cell]++ {
 			for i, protocol := range []string{"2pl", "occ"} {
 				mean := 1000 * (1 + float64(i)*leads[cell]) * (1 + noise*random.NormFloat64())
 				half := 2.093 * 1000 * noise * (1 + 0.16*random.NormFloat64()) // as estimated from 20 batches

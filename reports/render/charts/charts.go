@@ -11,19 +11,16 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/render/chartkind"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/plot"
 	"interleave/reports/render/seriesstyle"
 )
-
-// Kinds returns the names of the kinds of charts, in order.
-func Kinds() []string { return chartkind.All() }
 
 // Chart is one picture.
 type Chart struct {
@@ -380,7 +377,7 @@ func (s *Set) allMeasures() (groups []Group) {
 // returns all. If the layout has panels, the charts of the measures are figures of several panels.
 func (s *Set) Selected(kinds []string) []Chart {
 	omitted := func(kind string) bool {
-		return len(kinds) > 0 && !slices.Contains(kinds, kind) && slices.Contains(Kinds(), kind)
+		return len(kinds) > 0 && !slices.Contains(kinds, kind) && slices.Contains(settingtable.FigureKinds, kind)
 	}
 	var all []Chart
 	var groups []Group

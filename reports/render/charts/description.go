@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/metric"
@@ -130,7 +131,7 @@ func (s *Set) redrawCommand(kind string) string {
 		}
 	}
 	l, by := s.view.Layout, s.Overview.Ranking
-	add(slices.Contains(Kinds(), kind), "--charts", kind)
+	add(slices.Contains(settingtable.FigureKinds, kind), "--charts", kind)
 	add(by.Metric() != s.rate().By.Metric(), "--metric", by.Metric().String())
 	add(l.X != "", "--x", l.X)
 	add(l.Panels != "", "--panels", l.Panels)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/finding"
@@ -71,8 +72,8 @@ func TestCaptionsNameTheirSettings(t *testing.T) {
 			}
 		}
 	}
-	if len(kinds) != len(Kinds()) {
-		t.Errorf("only %v of %v were drawn", kinds, Kinds())
+	if len(kinds) != len(settingtable.FigureKinds) {
+		t.Errorf("only %v of %v were drawn", kinds, settingtable.FigureKinds)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/render/overview"
@@ -43,7 +44,7 @@ func TestEveryChartHasTheCaveatsOfItsOwnRuns(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range Kinds() {
+	for _, kind := range settingtable.FigureKinds {
 		if !seen[kind] && kind != "map" { // It needs a second setting.
 			t.Errorf("no chart of the kind %s shows the run", kind)
 		}

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/reports"
 	"interleave/reports/analysis/percentile"
-	"interleave/reports/render/charts"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -69,7 +69,7 @@ func TestFiles(t *testing.T) {
 	if missing := MissingGlyphs(peaks, "load-curve"); missing != "" {
 		t.Errorf("the font lacks %q", missing)
 	}
-	for _, kind := range charts.Kinds() {
+	for _, kind := range settingtable.FigureKinds {
 		runs := peaks
 		if kind == "map" {
 			runs = fake.Map("t=", "2?")

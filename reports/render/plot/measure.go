@@ -11,7 +11,7 @@ import (
 // Measure is a metric that is charted.
 type Measure struct {
 	By   rank.By
-	Kind string // the name of its charts; see chartkind
+	Kind string // the name of its charts; see settingtable.FigureKinds
 }
 
 // The measures of every comparison.

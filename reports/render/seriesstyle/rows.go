@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/render/draw"
-	"interleave/reports/render/namedrows"
 	"interleave/reports/result"
 )
 
@@ -37,12 +37,12 @@ func AssignRuns(runOf map[string]*result.Result) map[string]int {
 		look, _ := lookOf(runOf[name].Row)
 		preferred = append(preferred, look)
 	}
-	for i, look := range distribute(preferred, len(namedrows.Colours)) {
+	for i, look := range distribute(preferred, len(settingtable.RowColours)) {
 		markers = append(markers, look%draw.Shapes)
 		if _, chosen := lookOf(runOf[names[i]].Row); chosen {
 			look = preferred[i]
 		}
-		colours = append(colours, slices.Index(draw.ColourNames, namedrows.Colours[look]))
+		colours = append(colours, slices.Index(draw.ColourNames, settingtable.RowColours[look]))
 	}
 	return stylesOf(names, colours, markers)
 }
@@ -50,13 +50,13 @@ func AssignRuns(runOf map[string]*result.Result) map[string]int {
 // maxRows exceeds the position of any row.
 const maxRows = 1 << 30
 
-// lookOf returns the index in namedrows.Colours that a row prefers, and whether it has chosen that itself. row may be nil.
+// lookOf returns the index in settingtable.RowColours that a row prefers, and whether it has chosen that itself. row may be nil.
 func lookOf(row *result.Row) (look int, chosen bool) {
 	if row == nil {
 		return 0, false
 	}
-	if look := slices.Index(namedrows.Colours, row.Colour); look >= 0 {
+	if look := slices.Index(settingtable.RowColours, row.Colour); look >= 0 {
 		return look, true
 	}
-	return max(row.Position-1, 0) % len(namedrows.Colours), false
+	return max(row.Position-1, 0) % len(settingtable.RowColours), false
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports/render/draw"
-	"interleave/reports/render/namedrows"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -47,7 +47,7 @@ func TestColoursOfRows(t *testing.T) {
 }
 
 func TestAColourGivesTheSameStyleInEveryPosition(t *testing.T) {
-	for _, colour := range namedrows.Colours {
+	for _, colour := range settingtable.RowColours {
 		if alone, last := rowStyles(colour)[0], rowStyles("- - - - - " + colour)[5]; alone != last || !slices.Contains(draw.ColourNames, colour) {
 			t.Errorf("%s has the style %d alone, and %d as the sixth row", colour, alone, last)
 		}

@@ -18,6 +18,7 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/fault"
 	"interleave/internal/kernel/rng"
+	"interleave/sim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/execmode"
@@ -304,7 +305,7 @@ func (d *drawer) try(settings ...setting) bool {
 		}
 	}
 	hasTooManyShards := d.MaxShards > 0 && r.Shards > d.MaxShards
-	if len(settings) == 1 && !hasEffect(&r, settings[0]) || hasTooManyShards || r.Validate() != nil || checkSound(&r) != nil {
+	if len(settings) == 1 && !hasEffect(&r, settings[0]) || hasTooManyShards || r.Validate() != nil || sim.CheckTimestamps(&r) != nil || checkSound(&r) != nil {
 		return false
 	}
 	d.c, d.run = c, r

@@ -4,8 +4,8 @@ package seeds
 import (
 	"slices"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/kernel/rng"
-	"interleave/reports/analysis/rank"
 	"interleave/sim/spec"
 )
 
@@ -32,7 +32,7 @@ func Group(runs []spec.Run) (groups [][]spec.Run) {
 func Possible(first []spec.Run) []spec.Run {
 	all := slices.Clone(first)
 	for _, row := range Group(first) {
-		for seed := rng.Seed(rank.FirstSeeds + 1); seed <= rank.MostSeeds; seed++ {
+		for seed := rng.Seed(settingtable.FirstSeeds + 1); seed <= settingtable.MostSeeds; seed++ {
 			all = append(all, row[0].Clone())
 			all[len(all)-1].Seed = seed
 		}

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/outdir"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/sim/pool/seeds"
@@ -40,7 +41,7 @@ func impliedRuns(stored []spec.Run) []spec.Run {
 	var first []spec.Run
 	lastSeed := map[string]int{} // by row
 	for _, r := range stored {
-		if r.Seed <= rank.FirstSeeds {
+		if r.Seed <= settingtable.FirstSeeds {
 			first = append(first, r)
 		}
 		row := seeds.Key(r)

@@ -29,7 +29,7 @@ func Planned(s *spec.Spec, runs []spec.Run) ([]*result.Result, error) {
 			Execution: &result.Execution{Defaults: defaults, Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)},
 		}
 		if at, ok := origin.Rows.Index(run); ok {
-			results[i].Row = rows[at].At(at)
+			results[i].Row = new(rows[at])
 		}
 	}
 	return results, nil

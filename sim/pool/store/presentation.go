@@ -55,7 +55,7 @@ func Present(dir string, results []*result.Result, log io.Writer) ([]*result.Res
 
 // inRowsOfData gives each result the row that it has in DataFile, and returns the results in the order of that file. rows
 // has the definitions and colours.
-func inRowsOfData(dir string, rows []namedrows.Row, results []*result.Result) (ordered []*result.Result) {
+func inRowsOfData(dir string, rows []result.Row, results []*result.Result) (ordered []*result.Result) {
 	text, _ := ReadBytes(filepath.Join(dir, DataFile)) // An unfinished directory has none.
 	unplaced := map[float64][]*result.Result{}         // by throughput
 	for _, r := range results {
@@ -63,7 +63,7 @@ func inRowsOfData(dir string, rows []namedrows.Row, results []*result.Result) (o
 	}
 	for _, line := range export.ReadRuns(bytes.NewReader(text)) {
 		candidates := slices.DeleteFunc(slices.Clone(unplaced[line.Throughput]), func(r *result.Result) bool { return !line.Describes(r) })
-		at := slices.IndexFunc(rows, func(row namedrows.Row) bool { return safecsv.Cell(row.Name) == line.Row })
+		at := slices.IndexFunc(rows, func(row result.Row) bool { return safecsv.Cell(row.Name) == line.Row })
 		if n := line.Position; 0 < n && n <= len(rows) && (at < 0 || rows[n-1].Name == rows[at].Name) { // It was renamed since, or shares its name.
 			at = n - 1
 		}
@@ -72,17 +72,17 @@ func inRowsOfData(dir string, rows []namedrows.Row, results []*result.Result) (o
 		}
 		// A parameter that differs only between rows has no column, and may leave the throughput as it is.
 		r := slices.MaxFunc(candidates, func(a, b *result.Result) int { return likeness(rows[at], a) - likeness(rows[at], b) })
-		r.Row, ordered = rows[at].At(at), append(ordered, r)
+		r.Row, ordered = new(rows[at]), append(ordered, r)
 		unplaced[r.Throughput] = slices.DeleteFunc(unplaced[r.Throughput], func(o *result.Result) bool { return o == r })
 	}
 	return append(ordered, slices.DeleteFunc(results, func(r *result.Result) bool { return r.Row != nil })...)
 }
 
 // likeness is highest for the run that was given the parameters of a row, and no others.
-func likeness(row namedrows.Row, r *result.Result) (score int) {
+func likeness(row result.Row, r *result.Result) (score int) {
 	for _, name := range r.Params("param") {
 		short := strings.TrimPrefix(name, r.Protocol()+".")
-		if strings.Contains(row.Variant+" ", short+"="+r.Setting(name)+" ") {
+		if strings.Contains(row.Definition+" ", short+"="+r.Setting(name)+" ") {
 			score++
 		} else {
 			score--

@@ -27,7 +27,7 @@ func NameRows(s *spec.Spec, results []*result.Result) []*result.Result {
 		named[i] = new(*r)
 		named[i].ConditionalSettings, named[i].AutoSeeds = origin.Conditional, s.HasAutoSeeds()
 		if at, ok := origin.Rows.Index(&run); ok {
-			named[i].Row = rows[at].At(at)
+			named[i].Row = new(rows[at])
 		}
 	}
 	return named

@@ -1,10 +1,12 @@
 // Package commitwire has what nodes and clients both do for a commit protocol: convert its messages
-// to and from their form on the network, merge its ballots, and derive its setting.
+// to and from their form on the network, merge its ballots, and derive its setting. It also chooses the default one.
 package commitwire
 
 import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/commit/coordinatorlog"
+	"interleave/txnproto/commit/twophase"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -69,4 +71,12 @@ func KindNames(p *commit.Protocol) []string {
 		names = append(names, t.Name)
 	}
 	return names
+}
+
+// DefaultProtocol returns the commit protocol that a controller has unless the run selects another.
+func DefaultProtocol(controller *txnproto.Protocol) *commit.Protocol {
+	if controller.CoordinatorLog {
+		return coordinatorlog.Protocol
+	}
+	return twophase.Protocol
 }
