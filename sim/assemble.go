@@ -124,10 +124,10 @@ func (r *run) assemble() error {
 		return err
 	}
 	r.workload = r.workloads.Main()
-	if r.priorities, err = s.Priorities(r.workload); err != nil {
+	if r.priorities, err = s.Traffic().Priorities(r.workload); err != nil {
 		return err
 	}
-	if r.deadlines, err = s.Deadlines(r.workload); err != nil {
+	if r.deadlines, err = s.Traffic().Deadlines(r.workload); err != nil {
 		return err
 	}
 	r.policies = policies.New(s.Policies(), s.Seed, r.workload.Classes())
@@ -139,11 +139,11 @@ func (r *run) assemble() error {
 	if err != nil {
 		return err
 	}
-	if protocol = protocol.Under(params); s.BuffersWrites() {
+	if protocol = protocol.Under(params); s.Design().BuffersWrites() {
 		protocol = commitpath.Buffered(protocol)
 	}
 	r.protocol = protocol
-	r.loop, r.faults.timeouts = event.New(), s.Timeouts()
+	r.loop, r.faults.timeouts = event.New(), s.Faults().Timeouts()
 	if w, ok := r.workload.(sqlWorkload); ok {
 		params = w.Params(protocol, params)
 		w.SetProtocol(protocol, params)
@@ -158,25 +158,25 @@ func (r *run) assemble() error {
 	if err := r.homes.place(r); err != nil {
 		return err
 	}
-	geography, err := s.Geography()
+	geography, err := s.Geography().Copies()
 	if err != nil {
 		return err
 	}
 	if geography != nil {
 		r.placement = nodes.PlaceCopies(r.placement, geography.Regions)
 	}
-	netCfg, err := s.Topology()
+	netCfg, err := s.Geography().Topology()
 	if err != nil {
 		return err
 	}
-	if r.zones, err = s.Zones(); err != nil {
+	if r.zones, err = s.Geography().Zones(); err != nil {
 		return err
 	}
-	r.primary = s.PrimaryZones()[0]
+	r.primary = s.Geography().PrimaryZones()[0]
 	if r.pilot != nil { // The services must not follow its one client.
 		r.primary = r.pilot.primary
 	}
-	atomicCommit := s.AtomicCommit()
+	atomicCommit := s.Design().AtomicCommit()
 	netCfg.Loss, netCfg.Kinds = s.Loss, commitwire.KindNames(atomicCommit)
 	if s.Bandwidth != spec.Unset {
 		netCfg.BytesPerSecond = s.Bandwidth
@@ -192,8 +192,8 @@ func (r *run) assemble() error {
 	}
 	r.stamping = r.newStamping()
 	report := collect.Config{
-		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.ExtendsRequests(),
-		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.ReportedZones(),
+		Classes: r.workload.Classes(), Clients: s.Clients, OpenLoop: s.Rate > 0, Sequential: s.Length().ExtendsRequests(),
+		StarvationAttempts: s.StarvationAttempts, Thresholds: r.thresholds, Trace: r.tracer(), ClientZones: s.Geography().ReportedZones(),
 		ZoneOf: weightedZones(r.zones, s.Clients), Locality: r.homes.classifier(), Accountable: r.accountable(),
 		Overtaking: r.thresholds != nil && s.Get("starvation-rule") == result.RuleOvertaken, Deadlines: r.deadlines,
 		Phases: r.timetable.reported(),
@@ -210,22 +210,22 @@ func (r *run) assemble() error {
 	}
 	config := nodes.Config{
 		Loop: r.loop, Net: r.net, Seed: s.Seed, Workload: r.workload, Placement: r.placement,
-		Shards: s.Shards, Replicas: s.CopiesOfShard(), Machines: s.Machines, ReplicaNodes: replicaNodes(r.zones, s), ParallelLeaderSync: s.SyncsInParallel(),
-		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: nodes.ReadPathNamed(s.ReadPath), Staleness: s.MaxStaleness(),
+		Shards: s.Shards, Replicas: s.Geography().ReplicasOfShard(), Machines: s.Machines, ReplicaNodes: replicaNodes(r.zones, s), ParallelLeaderSync: s.Log().SyncsInParallel,
+		Protocol: protocol, Params: params, CommitProtocol: atomicCommit, ReadPath: nodes.ReadPathNamed(s.ReadPath), Staleness: s.Design().MaxStaleness(),
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: s.CPURow, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		CPUMessage: s.CPUMessage, CPUWakeup: s.CPUWakeup, CPUApply: s.CPUApply, GCInterval: s.GCInterval, LogBatch: s.LogBatch,
-		BlockingLogWrites: s.BlocksInLogWrites(), MaxRPCsInFlight: s.MaxRPCsInFlight(),
+		BlockingLogWrites: s.Log().BlocksInWrites, MaxRPCsInFlight: s.Log().MaxRPCsInFlight,
 		Disk: logDisk(s), SharedCPUs: cpuSharing(s),
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},
-		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.BuffersWrites(),
-		BackgroundChecks: s.ChecksInBackground(), RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages),
+		ServeGranted: s.Serve == "granted", AdmitWhenIdle: s.Admission == "idle-cpu", BufferedWrites: s.Design().BuffersWrites(),
+		BackgroundChecks: s.BatchChecks == "background", RetryDiscount: s.RetryDiscount, StageTimes: stageTimes(s, protocol.Stages),
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(r.zones.OfClient(int(c))))
 		},
 		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions, Events: r.events,
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
-		InOrder: s.RunsAtNodes() && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
+		InOrder: s.Design().RunsAtNodes() && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
 	}
 	// Rows need no latches if one thread per shard takes all locks or validates, or if services decide the commits.
 	if !config.InOrder && !protocol.Leaderless && (atomicCommit == nil || atomicCommit.Services == nil) {
@@ -295,7 +295,7 @@ func (r *run) replicate() error {
 			return err
 		}
 		r.repl, r.createdFiles = repl, s.DataDir != ""
-	case s.ElectsLeaders() && r.pilot == nil:
+	case s.Log().ElectsLeaders && r.pilot == nil:
 		r.repl = replication.NewRaftModel(r.raftConfig())
 	default:
 		r.repl = replication.NewQuorum(replication.Under(r.cluster))
@@ -315,8 +315,8 @@ func (r *run) makeClients(info workloads.Info) {
 		Retry: s.RetryPolicy(), RetryBuffer: bufferedRetries(s), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
 		AtOnce: s.PerClient > 0, StartSpread: s.StartSpread, Reconnect: r.faults.timeouts.Election / reconnectsPerElection,
-		AtNodes: s.RunsAtNodes(), Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
-		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
+		AtNodes: s.Design().RunsAtNodes(), Pipeline: s.Pipeline, BufferWrites: s.Design().BuffersWrites(), Commit: s.Design().AtomicCommit(),
+		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.Design().MaxStaleness(),
 		Overload: &clienthook.Overload{Surges: append(r.faults.plan.Surges(), r.timetable.surges()...), Deadlines: r.deadlines, AttemptTimeout: s.AttemptTimeout},
 		Changes:  &clienthook.Changes{Phases: r.timetable.load()},
 		Policies: r.policies,

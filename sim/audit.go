@@ -45,7 +45,7 @@ func (r *run) ledgerConfig() audit.Config {
 			jumps += time.Duration(f.Value).Abs()
 		}
 	}
-	cfg.Staleness, cfg.MaxStaleness = max(2*r.spec.ClockSkew, r.spec.MaxStaleness())+jumps, r.maxStaleness(jumps)
+	cfg.Staleness, cfg.MaxStaleness = max(2*r.spec.ClockSkew, r.spec.Design().MaxStaleness())+jumps, r.maxStaleness(jumps)
 	if r.protocol.Leaderless {
 		cfg.ReplicaLag = func() time.Duration { return nodes.ReplicaLag(r.cluster) }
 	}
@@ -95,9 +95,9 @@ func (r *run) checkedProtocol() *txnproto.Protocol {
 	p := r.protocol
 	from, to := history.Serializable, history.StrictSerializable
 	switch {
-	case r.spec.MaxStaleness() > 0:
+	case r.spec.Design().MaxStaleness() > 0:
 		from, to = to, from
-	case !r.spec.HasFailures() || !r.ordersInRealTime():
+	case !r.spec.Faults().HasFailures() || !r.ordersInRealTime():
 		return p
 	}
 	adjust := func(level string) string {

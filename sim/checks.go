@@ -97,7 +97,7 @@ func hasCopies(s *spec.Run, cluster *nodes.Cluster, raftLibrary bool) bool {
 	if g := cluster.Config().Geography; g != nil {
 		return g.Regions > 1
 	}
-	return raftLibrary && s.CopiesOfShard() > 1
+	return raftLibrary && s.Geography().ReplicasOfShard() > 1
 }
 
 // accountable returns a function that reports whether every step of a request must account for its time. Timeouts,

@@ -54,7 +54,7 @@ func runAddingClients(ctx context.Context, s spec.Run, opt Options) (*reports.Re
 // searchClients returns the result with the last number of clients that was an improvement.
 func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.Result, err error) {
 	clients := s.Clients
-	zones, _ := s.Zones() // Run has validated them.
+	zones, _ := s.Geography().Zones() // Run has validated them.
 	for len(zones.ClientZones(clients)) < len(zones.ClientZones(zones.Cycle())) && canDouble(s, clients) {
 		clients *= 2
 	}
@@ -100,7 +100,7 @@ func tryManyClients(ctx context.Context, s spec.Run, opt Options, best, last *re
 func canDouble(s spec.Run, clients int) bool {
 	s.RaiseClients(2 * clients)
 	estimate := footprint.Of(&s)
-	return clients < s.MaxOpen && estimate.Check() == nil && s.CheckClockRange() == nil
+	return clients < s.MaxOpen && estimate.Check() == nil && spec.CheckClockRange(&s) == nil
 }
 
 // mayLackClients reports whether arrivals waited for a client, and nothing else is known to have held them up.

@@ -82,7 +82,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	h := audit.Hardware{
 		CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, PageIO: s.PageIO, BufferHits: s.BufferHits, ForcePages: s.PageWrites == "commit",
 		CPULog: s.CPULog, LogSyncs: uint64(s.LogSyncs), SyncedWrites: meter.syncedWrites,
-		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
+		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.Geography().ReplicasOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
 	h.RetryDiscount, h.RetryDelay = s.RetryDiscount, shortestRetryDelay(s)
@@ -91,7 +91,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	}
 	h.CPUMessage, h.MessageEnds, h.CPUApply, h.Followers = s.CPUMessage, r.chargeableEnds(), s.CPUApply, h.Replicas/2
 	// The rows of a scan are estimated from the leader's store, which a follower read may lack during a fault.
-	if !s.HasFailures() || nodes.ReadPathNamed(s.ReadPath) != nodes.ReadFollower {
+	if !s.Faults().HasFailures() || nodes.ReadPathNamed(s.ReadPath) != nodes.ReadFollower {
 		h.CPURow, h.Shards = s.CPURow, uint64(s.Shards)
 	}
 	for _, stage := range r.protocol.Stages {
@@ -99,7 +99,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 	}
 	// Under full replication, the log holds a transaction's input rather than the rows that it writes. A written row
 	// therefore takes only the bytes of its entry in the read/write set (a txnproto.Claim), and no follower applies it.
-	if s.FullyReplicated() {
+	if s.Geography().FullyReplicated() {
 		h.ValueBytes, h.Followers = min(h.ValueBytes, txnproto.ClaimBytes), 0
 	}
 	if r.protocol.Leaderless { // The client has the place of a leader, and each replica executes the writes.
@@ -110,7 +110,7 @@ func (r *run) costBounds() (bounds []result.CostBound) {
 		h.CPUOp = append(h.CPUOp, operationTime(r.workload, class, s.CPUOp))
 	}
 	for c := range txnproto.NumCosts {
-		h.Avoids[c] = s.Avoids(c) != ""
+		h.Avoids[c] = s.Design().Avoids(c) != ""
 	}
 	for _, b := range audit.CheckCosts(r.ledger.Demand(), &h, meter.charges) {
 		bounds = append(bounds, result.CostBound(b))
@@ -134,7 +134,7 @@ func (r *run) chargeableEnds() uint64 {
 // or if it has faults, which can cut a backoff short.
 func shortestRetryDelay(s *spec.Run) (d time.Duration) {
 	policy, buffered := s.RetryPolicy(), bufferedRetries(s) > 0
-	if policy.TimerSlack == 0 && !buffered || s.DetectsFailures() {
+	if policy.TimerSlack == 0 && !buffered || s.Faults().Detected() {
 		return 0
 	}
 	if policy.Policy == client.RetryFixed || policy.Policy == client.RetryExponential {
@@ -224,7 +224,7 @@ func (c *finalChecks) costCheck() result.Check {
 		}
 	}
 	for cost := range txnproto.NumCosts {
-		if reason := c.spec.Avoids(cost); reason != "" {
+		if reason := c.spec.Design().Avoids(cost); reason != "" {
 			avoided = append(avoided, fmt.Sprintf("not checked for %s: it %s", cost, reason))
 		}
 	}

@@ -319,8 +319,8 @@ func TestInterruptedInTheDrain(t *testing.T) {
 func TestInterruptedWithDataFiles(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	dir, began := t.TempDir(), time.Now()
-	spec := specOf(t, "protocol=2pl", "distribution=uniform", "requests=1000000", "data-dir="+dir)[0]
-	_, err := sim.Run(ctx, spec, sim.Options{Progress: func(int64, int64) {
+	run := specOf(t, "protocol=2pl", "distribution=uniform", "requests=1000000", "data-dir="+dir)[0]
+	_, err := sim.Run(ctx, run, sim.Options{Progress: func(int64, int64) {
 		if time.Since(began) < 0 {
 			t.Error("progress is told in virtual time")
 		}
@@ -329,7 +329,7 @@ func TestInterruptedWithDataFiles(t *testing.T) {
 	if !errors.Is(err, sim.ErrInterrupted) {
 		t.Fatalf("error %v, want %v", err, sim.ErrInterrupted)
 	}
-	if err := spec.CheckFiles(); err != nil {
+	if err := spec.CheckOutputFiles(&run); err != nil {
 		t.Error(err)
 	}
 }
@@ -341,11 +341,11 @@ func (fullDisk) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 
 // A run that returns an error removes its data files.
 func TestFailedWithDataFiles(t *testing.T) {
-	spec := specOf(t, "protocol=2pl", "distribution=uniform", "requests=50", "data-dir="+t.TempDir())[0]
-	if _, err := sim.Run(context.Background(), spec, sim.Options{History: fullDisk{}}); !errors.Is(err, syscall.ENOSPC) {
+	run := specOf(t, "protocol=2pl", "distribution=uniform", "requests=50", "data-dir="+t.TempDir())[0]
+	if _, err := sim.Run(context.Background(), run, sim.Options{History: fullDisk{}}); !errors.Is(err, syscall.ENOSPC) {
 		t.Fatalf("error %v, want %v", err, syscall.ENOSPC)
 	}
-	if err := spec.CheckFiles(); err != nil {
+	if err := spec.CheckOutputFiles(&run); err != nil {
 		t.Error(err)
 	}
 }

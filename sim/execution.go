@@ -21,7 +21,7 @@ func (r *run) execution() *result.Execution {
 	case r.cluster.Config().InOrder:
 		e.Commit = result.NoCommitProtocol
 	case p.System == nil && s.Shards > 1:
-		e.Commit = s.AtomicCommit().Name
+		e.Commit = s.Design().AtomicCommit().Name
 	}
 	return e
 }

@@ -48,7 +48,7 @@ func Explain(ctx context.Context, s spec.Run) (ExplainCounts, error) {
 }
 
 func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
-	s = s.Uncontended()
+	s = spec.Uncontended(&s)
 	s.PerClient, s.Check = 1, false
 	for _, d := range []*rng.Dist{&s.CPUOp, &s.CPUCommit, &s.Fsync, &s.PageIO, &s.OracleService} {
 		*d = rng.Constant(min(d.Mean(), rng.LongestParam))
@@ -61,7 +61,7 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 		return nil, err
 	}
 	defer process.BeginRun(estimate.Bytes)()
-	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.RunsRaft()}}
+	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.Log().RunsRaft}}
 	var err error
 	if e.run.library {
 		err = vtime.Run(func(b *vtime.Bubble) error {

@@ -41,7 +41,7 @@ const reconnectsPerElection = 20
 
 // planFaults parses the run's fault plan.
 func (r *run) planFaults() (err error) {
-	if r.faults.plan, err = r.spec.FaultPlan(); r.spec.DetectsFailures() {
+	if r.faults.plan, err = r.spec.Faults().Plan(); r.spec.Faults().Detected() {
 		r.faults.conditions = fault.NewConditions(r.loop, r.spec.Seed, r.spec.Machines)
 	}
 	return err
@@ -54,7 +54,7 @@ func (r *run) raftConfig() replication.RaftConfig {
 		Config: replication.Under(r.cluster), Bubble: r.bubble, DataDir: r.spec.DataDir, SnapshotEvery: snapshotEvery,
 		HeartbeatInterval: t.Heartbeat, ElectionMin: t.Election, ElectionMax: 2 * t.Election, Lease: t.Lease,
 	}
-	if r.spec.DetectsFailures() {
+	if r.spec.Faults().Detected() {
 		r.faults.leaders = newLeaderRecorder(r.cluster)
 		cfg.Host, cfg.OnTransfer = r.faults.leaders, r.faults.leaders.onTransfer
 		if r.zones.Leaders != nil {
@@ -66,10 +66,10 @@ func (r *run) raftConfig() replication.RaftConfig {
 
 // start begins failure detection and schedules the planned faults, whose times are relative to the current time.
 func (f *faults) start(clients *client.Clients) (err error) {
-	if !f.spec.DetectsFailures() && len(f.plan) == 0 {
+	if !f.spec.Faults().Detected() && len(f.plan) == 0 {
 		return nil
 	}
-	if f.spec.DetectsFailures() {
+	if f.spec.Faults().Detected() {
 		f.cluster.DetectFailures()
 	}
 	if len(f.plan) == 0 {
@@ -77,7 +77,7 @@ func (f *faults) start(clients *client.Clients) (err error) {
 	}
 	cfg := f.cluster.Config()
 	f.backlog = backlog.New(cfg.Loop.Now())
-	shape := f.spec.FaultShape()
+	shape := f.spec.Faults().Shape()
 	shape.Services = namesBySite(f.cluster.Services())
 	record := faultEvents(cfg.Events)
 	f.injector, err = fault.Inject(f.plan, fault.Config{
@@ -204,7 +204,7 @@ func (f *faults) countTimeout() {
 
 // healingTime returns an upper bound on how long the effects of a fault last after it has healed.
 func (f *faults) healingTime() time.Duration {
-	if !f.spec.DetectsFailures() {
+	if !f.spec.Faults().Detected() {
 		return 0
 	}
 	var sync time.Duration // a sync on a slowed disk may still be in progress
@@ -222,7 +222,7 @@ func (f *faults) obstacle() string {
 	if !f.plan.HasFailures() {
 		return ""
 	}
-	if f.spec.FullyReplicated() && slices.ContainsFunc(f.injector.Active(), fault.Fault.Silences) {
+	if f.spec.Geography().FullyReplicated() && slices.ContainsFunc(f.injector.Active(), fault.Fault.Silences) {
 		return "leaders are not replaced under full replication"
 	}
 	return f.injector.Obstacle(min(f.timeouts.RPC, f.timeouts.Lease) / harmlessDelayDivisor)

@@ -17,8 +17,8 @@ type exhaustibleWorkload interface {
 
 // totalRequests returns the number of requests that the clients of a finite run share equally, or 0 for any other run.
 func totalRequests(s *spec.Run, workload txnproto.Workload) int {
-	total := s.FiniteRequests()
-	deadlines, _ := s.Deadlines(workload) // assemble has reported any error
+	total := s.Length().FiniteRequests()
+	deadlines, _ := s.Traffic().Deadlines(workload) // assemble has reported any error
 	// Surplus requests would raise each client's share. A few clients could then do all the work while the others back
 	// off, so the result would depend on the size of the surplus.
 	mayGiveUp := s.MaxAttempts > 0 || deadlines != nil || s.Retry == client.RetryRegistered

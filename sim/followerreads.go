@@ -13,7 +13,7 @@ import (
 // second result is false if the transaction has no limit. If no transaction of the run has a limit, maxStaleness
 // returns nil. clockJumps is the sum of the sizes of the run's clock jumps.
 func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.Duration, bool) {
-	bound, fresh := r.spec.MaxStaleness(), r.protocol.FreshReads
+	bound, fresh := r.spec.Design().MaxStaleness(), r.protocol.FreshReads
 	if bound == 0 && !fresh {
 		return nil
 	}
@@ -38,7 +38,7 @@ func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.
 // followerReads returns the statistics of the follower reads in the window, or nil if the run does not use
 // follower reads.
 func (r *run) followerReads() *result.FollowerReads {
-	if r.spec.MaxStaleness() == 0 || r.ledger == nil {
+	if r.spec.Design().MaxStaleness() == 0 || r.ledger == nil {
 		return nil
 	}
 	atFollowers, atLeaders, redirected := nodes.FollowerReadsOf(r.cluster)

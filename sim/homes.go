@@ -21,13 +21,13 @@ type homes struct {
 //
 // REQUIRES: r.placement is set.
 func (h *homes) place(r *run) (err error) {
-	h.Homes, err = r.spec.Homes(r.placement)
+	h.Homes, err = r.spec.Geography().Homes(r.placement)
 	for _, workload := range r.workloads.Instances {
 		if w, ok := workload.(txnproto.Homed); ok && h.Homes != nil && err == nil {
 			h.chosen, err = w.SetHomes(h.Homes)
 		}
 	}
-	if r.pilot == nil && r.spec.ReportedLocalities() != nil {
+	if r.pilot == nil && r.spec.Geography().ReportedLocalities() != nil {
 		h.tracker = &localityTracker{homes: h, attempts: make([]homeSet, r.spec.Clients), requests: collect.NewByRequest[accessedHomes](r.spec.Clients)}
 	}
 	return err

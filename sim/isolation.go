@@ -59,7 +59,7 @@ func (r *run) oldestBegin() func() history.Time {
 	due := 0
 	return func() history.Time {
 		if commits := r.recorder.Commits(); commits >= due {
-			oldest, due = history.Time(r.clients.OldestAttempt().Add(-r.spec.MaxStaleness())), commits+r.spec.Clients/clientsPerCommit
+			oldest, due = history.Time(r.clients.OldestAttempt().Add(-r.spec.Design().MaxStaleness())), commits+r.spec.Clients/clientsPerCommit
 		}
 		return oldest
 	}

@@ -37,7 +37,7 @@ type runLength struct {
 const roundsBeforeClientCheck = 8
 
 func planOf(s *spec.Run, workload txnproto.Workload) steady.Plan {
-	p := spec.PlanOf(s)
+	p := s.Length().Plan()
 	p.Sessions, p.StartSpread = mostStarted(s), cmp.Or(s.StartSpread, clienthook.StartSpread)
 	p.Drifts = p.Drifts && drifts(workload, p.OpenLoop)
 	return p

@@ -46,12 +46,12 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 
 func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
 	return diagnosis.Settings{
-		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !s.Chooses(name) }),
+		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !spec.Chooses(s, name) }),
 		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication,
-		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.CopiesOfShard(), Machines: s.Machines,
+		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.Geography().ReplicasOfShard(), Machines: s.Machines,
 		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
 		Rate: s.Rate, Loss: s.Loss,
-		FullyReplicated: s.FullyReplicated(), LeaderReads: nodes.ReadPathNamed(s.ReadPath), Timestamps: s.Timestamps, Retry: s.Retry, Policies: s.Policies(),
+		FullyReplicated: s.Geography().FullyReplicated(), LeaderReads: nodes.ReadPathNamed(s.ReadPath), Timestamps: s.Timestamps, Retry: s.Retry, Policies: s.Policies(),
 		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
 		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
 		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
@@ -68,7 +68,7 @@ func (r *run) observeProtocol() diagnosis.Protocol {
 		WaitClauses: p.WaitClauses, Priorities: p.Priorities, AwaitsRetries: p.AwaitsRetries,
 		InOrder:           r.cluster.Config().InOrder,
 		OrderMatters:      execmode.ReleasesEarly(p) || execmode.Of(p).BatchesLocks(),
-		AvoidsReplication: r.spec.Avoids(txnproto.CostReplication),
+		AvoidsReplication: r.spec.Design().Avoids(txnproto.CostReplication),
 		Server:            innodbserver.Describe(p, r.params),
 		AssumedLatches:    p.Latches == nil && r.cluster.Config().Latch > 0,
 		UndeclaredReads:   r.undeclaredReads(),
@@ -101,8 +101,8 @@ func (r *run) undeclaredReads() float64 {
 func (r *run) departures() (exercised []diagnosis.Departure) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{
-		Params: r.params, Setting: s.Get, Shards: s.Shards, Replicas: s.CopiesOfShard(), Zones: len(r.zones.Names), FullyReplicated: s.FullyReplicated(),
-		Faults: s.HasFailures(), LeaderChanges: res.Resources.Elections,
+		Params: r.params, Setting: s.Get, Shards: s.Shards, Replicas: s.Geography().ReplicasOfShard(), Zones: len(r.zones.Names), FullyReplicated: s.Geography().FullyReplicated(),
+		Faults: s.Faults().HasFailures(), LeaderChanges: res.Resources.Elections,
 		Commits: res.Committed, LockWaits: res.LockWaits, Aborts: res.Aborts, Counters: res.ProtocolExtra,
 	}
 	if b := &res.Breakdown; b.Share(wire.PartAdmission) < 1 {
@@ -180,7 +180,7 @@ func (r *run) observeUse(control *txnproto.ControlStats, machines []diagnosis.Ma
 		Priorities: r.priorities != nil, Reconnaissance: r.clients.Reconnoitred(), WaitClause: r.clients.WaitClause(),
 		AutomaticClients: r.asked != nil && r.asked.AddsClients(), AdmissionDelay: delayed, AdmissionWithoutShard: withoutShard > 0,
 		Policies: r.policies.Stats, AttemptTimeout: r.progress.timeouts > 0,
-		StaticHotSet: r.timetable.given.KeepsHotSet(r.driver.elapsed(), r.clients.Requests()/uint64(r.generators())),
+		StaticHotSet: r.timetable.given.Traffic().KeepsHotSet(r.driver.elapsed(), r.clients.Requests()/uint64(r.generators())),
 	}
 }
 
@@ -198,7 +198,7 @@ func (r *run) observePlacement() diagnosis.Placement {
 	layout.RoundTrip = nil
 	used := slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.cluster.Config().ReplicaNodes...))))
 	return diagnosis.Placement{
-		Zones: layout, ServiceZones: s.PrimaryZones(), NodesWithReplicas: len(used), HasServices: len(s.Services()) > 0, HasOracle: s.HasOracle(),
+		Zones: layout, ServiceZones: s.Geography().PrimaryZones(), NodesWithReplicas: len(used), HasServices: len(s.Design().Services()) > 0, HasOracle: s.Design().HasOracle(),
 		DefaultOrderingZone: s.Uses("ordering-zone") && !s.Changes("ordering-zone"),
 		LeadersAsDefault:    s.Changes("leaders") && r.placedAsDefault(func(s *spec.Run) { s.Leaders = "" }),
 		FollowersAsDefault:  s.Changes("followers") && r.placedAsDefault(func(s *spec.Run) { s.Followers = "" }),
@@ -210,11 +210,11 @@ func (r *run) observePlacement() diagnosis.Placement {
 func (r *run) placedAsDefault(reset func(*spec.Run)) bool {
 	byDefault := r.spec.Clone()
 	reset(&byDefault)
-	l, _ := byDefault.Zones() // the run's own zones are valid
+	l, _ := byDefault.Geography().Zones() // the run's own zones are valid
 	// The sites of the services follow those of the nodes and the clients. Services take a prefix of Neighbours.
 	services := r.net.Config().Sites[r.spec.Machines+len(l.Names):]
 	n := len(slices.Compact(slices.Sorted(slices.Values(services))))
-	sameServices := slices.Equal(r.zones.Neighbours(r.primary)[:n], l.Neighbours(byDefault.PrimaryZones()[0])[:n])
+	sameServices := slices.Equal(r.zones.Neighbours(r.primary)[:n], l.Neighbours(byDefault.Geography().PrimaryZones()[0])[:n])
 	sameReplicas := slices.EqualFunc(replicaNodes(r.zones, &r.spec), replicaNodes(l, &byDefault), slices.Equal)
 	return sameServices && sameReplicas
 }
@@ -225,14 +225,14 @@ func (r *run) observeFaults() diagnosis.Faults {
 	return diagnosis.Faults{
 		Plan: f.plan, NotStarted: f.injector.NotStarted(), Log: f.injector.Log(), Explicit: r.spec.Fault != "",
 		Elapsed: r.driver.elapsed(), FalseTimeouts: f.falseTimeouts,
-		RPCTimeout: f.timeouts.RPC, DefaultRPCTimeout: byDefault.Timeouts().RPC,
+		RPCTimeout: f.timeouts.RPC, DefaultRPCTimeout: byDefault.Faults().Timeouts().RPC,
 		Lease: f.timeouts.Lease, ClockMargin: f.timeouts.ClockMargin(),
 	}
 }
 
 // observeClock returns the zero value unless the protocol assumes a bound on the offsets of clocks.
 func (r *run) observeClock() diagnosis.Clock {
-	bound, ok := r.spec.ClockBound()
+	bound, ok := r.spec.Design().ClockBound()
 	if !ok || r.stamping.NodeClocks == nil {
 		return diagnosis.Clock{}
 	}

@@ -32,7 +32,7 @@ func newTimetable(s spec.Run) timetable {
 // newWorkloads creates the workload of each phase, or the only one.
 func (r *run) newWorkloads() (*phases.Set, error) {
 	if r.timetable.phases != nil {
-		return r.timetable.given.NewWorkloads()
+		return r.timetable.given.Traffic().NewWorkloads()
 	}
 	w, err := workloads.New(r.spec.Workload, r.spec.WorkloadParam, r.generators())
 	return phases.Steady(w), err

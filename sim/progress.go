@@ -283,7 +283,7 @@ func (p *progressMonitor) isOutage(aborts tally.Aborts) bool {
 		return true
 	}
 	reason := aborts.Commonest()
-	return p.spec.DetectsFailures() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
+	return p.spec.Faults().Detected() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
 }
 
 // restarting reports whether the open requests have kept aborting since the last completion.
@@ -401,7 +401,7 @@ func (p *progressMonitor) stallLimit() time.Duration {
 // blocked, no active or future fault explains the blocking, and that time exceeds every timer that could end the wait.
 func (p *progressMonitor) deadlocked(still time.Duration) bool {
 	f := p.faults
-	if !p.spec.DetectsFailures() && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
+	if !p.spec.Faults().Detected() && p.spec.Design().MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
 		return false
 	}
 	disturbed := slices.ContainsFunc(f.injector.Active(), func(a fault.Fault) bool { return !a.Kind.StopsNodes() })

@@ -14,7 +14,7 @@ var errInexactModel = message.Errorf("the quorum model cannot follow hashicorp/r
 // HasExactModel reports whether the quorum model can execute a run with the same result as hashicorp/raft.
 // The model cannot inject faults, detect failures or write data files.
 func HasExactModel(s *spec.Run) bool {
-	if !s.ElectsLeaders() || s.Leaderless() || s.DetectsFailures() || s.DataDir != "" {
+	if !s.Log().ElectsLeaders || s.Design().Leaderless() || s.Faults().Detected() || s.DataDir != "" {
 		return false
 	}
 	model := s.Clone()
@@ -24,7 +24,7 @@ func HasExactModel(s *spec.Run) bool {
 
 // needsLibrary reports whether hashicorp/raft must execute a run.
 func needsLibrary(s *spec.Run, opt *Options) bool {
-	return s.RunsRaft() && !(opt.RaftModel && opt.canRepeat() && HasExactModel(s))
+	return s.Log().RunsRaft && !(opt.RaftModel && opt.canRepeat() && HasExactModel(s))
 }
 
 // canRepeat reports whether a run can be restarted from the beginning. A run that writes a trace or a timeline

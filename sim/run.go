@@ -92,7 +92,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, l load, library bool) (
 	if err := r.simulate(); err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
-	r.result.ValueDigest, r.result.RaftModel = r.values.sum(), s.RunsRaft() && !library
+	r.result.ValueDigest, r.result.RaftModel = r.values.sum(), s.Log().RunsRaft && !library
 	if r.trace != nil {
 		if err := r.trace.Flush(); err != nil {
 			return nil, cmp.Or(fmt.Errorf("writing the trace: %w", err), r.removeData())
@@ -194,7 +194,7 @@ func (r *run) describe() error {
 	}
 	r.result.Spec = text
 	r.result.Command = given.Command()
-	r.result.FixedSettings = r.spec.FixedSettings()
+	r.result.FixedSettings = r.spec.Design().FixedSettings()
 	r.result.Version = Version
 	if f := protofile.Named(r.spec.Protocol); f != nil {
 		r.result.ProtocolFile = &result.ProtocolFile{Name: f.Base(), SHA256: f.Hash}

@@ -16,7 +16,7 @@ import (
 // Each instance of a service gets a machine. So does each spare (see commit.Spare), and each standby of a service
 // that elects its leader (see commit.Elected).
 func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
-	types, placer := r.spec.Services(), r.newServicePlacer(n)
+	types, placer := r.spec.Design().Services(), r.newServicePlacer(n)
 	names := commit.ServiceNames(types)
 	spareSets := min(placer.members, len(placer.zones)) - 1
 	var services []servicenode.Config
@@ -66,7 +66,7 @@ func (r *run) newServicePlacer(n *netsim.Config) servicePlacer {
 		timeouts: servicenode.Timeouts{Election: t.Election, Lease: t.Lease, Heartbeat: t.Heartbeat},
 	}
 	if r.spec.ServiceFailover && r.faults.plan.NeedsStandbys() {
-		p.members = max(3, r.spec.CopiesOfShard())
+		p.members = max(3, r.spec.Geography().ReplicasOfShard())
 	}
 	return p
 }

@@ -362,7 +362,7 @@ const effective = "effective"
 // acceptable.
 func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cache resultCache) string {
 	to, runs := new.runs[protocol]
-	fixed := to.FixedSettings()[p.setting]
+	fixed := to.Design().FixedSettings()[p.setting]
 	if fixed == p.to {
 		return "fixed at that value"
 	}

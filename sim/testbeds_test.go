@@ -93,7 +93,7 @@ func followAdvice(t *testing.T, macros, topic string) spec.Run {
 // distributedShare returns the share of a run's transactions that access several shards.
 func distributedShare(t *testing.T, run spec.Run) float64 {
 	t.Helper()
-	w, err := run.NewWorkload()
+	w, err := run.Traffic().NewWorkload()
 	if err != nil {
 		t.Fatal(err)
 	}

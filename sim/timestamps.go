@@ -55,7 +55,7 @@ func clockGroups(c *clock.Clocks) (ranges []collect.ClockRange, groupOf []uint8)
 // placeOracle adds the timestamp oracle's machines to the network, if the run has an oracle. The first machine is in
 // the primary zone.
 func (r *run) placeOracle(n *netsim.Config) *nodes.OracleConfig {
-	if !r.spec.HasOracle() {
+	if !r.spec.Design().HasOracle() {
 		return nil
 	}
 	placer := r.newServicePlacer(n)

@@ -58,11 +58,11 @@ func aloneSpec(s *spec.Run, zone string) spec.Run {
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
 	p.Priority, p.ClientZones = "", zone
 	// Neither the leaders nor the global ordering may follow the one client.
-	l, _ := s.Zones()
+	l, _ := s.Geography().Zones()
 	if !l.IgnoreZones && s.Leaders != "" {
 		p.Leaders = l.LeadersSetting()
 	}
-	if g, _ := s.Geography(); g != nil && s.Uses("ordering-zone") {
+	if g, _ := s.Geography().Copies(); g != nil && s.Uses("ordering-zone") {
 		p.OrderingZone = l.Names[g.Ordering]
 	}
 	p.DedicatedClients = false // the one client must run every class
@@ -86,7 +86,7 @@ func pilotSpec(s *spec.Run, zone string) spec.Run {
 	// One client's request would wait for what the previous one has left in a blocking log, so the cluster would not be idle.
 	p.LogWrites, p.RPCsInFlight = "async", spec.Unset
 	p.FullReplication, p.OrderingZone = byDefault("full-replication"), byDefault("ordering-zone")
-	if p.MaxStaleness() > 0 {
+	if p.Design().MaxStaleness() > 0 {
 		p.ReadPath = byDefault("read-path")
 	}
 	return p
@@ -127,7 +127,7 @@ func hasOwnDelays(s *spec.Run, fixed []idleLatency) bool {
 		return true
 	}
 	p := txnproto.MustProtocol(s.Protocol)
-	return p.System != nil || execmode.Of(p).NeedsAccessSet() || s.Timestamps == client.FromOracle || s.MaxStaleness() > 0
+	return p.System != nil || execmode.Of(p).NeedsAccessSet() || s.Timestamps == client.FromOracle || s.Design().MaxStaleness() > 0
 }
 
 // protocolOf returns a run's protocol and its parameters. If fixed is set, that is the built-in
@@ -139,7 +139,7 @@ func protocolOf(s *spec.Run, fixed bool) (*txnproto.Protocol, txnproto.Params, e
 		return p, params, err
 	}
 	p, _ := txnproto.ProtocolNamed(s.Protocol) // ProtocolParams, below, returns the error for an unknown name
-	params, err := s.ProtocolParams()
+	params, err := s.Design().Params()
 	return p, params, err
 }
 
@@ -227,7 +227,7 @@ func (r *run) runPilots(s *spec.Run) (means []time.Duration, thresholds []result
 
 // idleLatencies returns the latency of each class under s, from a pilot run or from the cache.
 func (r *run) idleLatencies(s spec.Run, observer *pilot) ([]idleLatency, error) {
-	observer.generators, observer.primary = r.generators(), r.spec.PrimaryZones()[0]
+	observer.generators, observer.primary = r.generators(), r.spec.Geography().PrimaryZones()[0]
 	if r.opt.pilotLimit > 0 {
 		observer.samples = min(observer.samples, r.opt.pilotLimit)
 	}

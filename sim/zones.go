@@ -17,10 +17,10 @@ import (
 func replicaNodes(l *zones.Layout, s *spec.Run) [][]txnproto.NodeID {
 	byShard := make([][]txnproto.NodeID, s.Shards)
 	place := l.Place
-	if s.LogsWithinZones() {
+	if s.Geography().LogsWithinZones() {
 		place = l.PlaceWithinZones
 	}
-	for shard, replicas := range place(s.Shards, s.CopiesOfShard()) {
+	for shard, replicas := range place(s.Shards, s.Geography().ReplicasOfShard()) {
 		for _, n := range replicas {
 			byShard[shard] = append(byShard[shard], txnproto.NodeID(n))
 		}
@@ -68,11 +68,11 @@ func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 // is the client zone that is farthest from the first. By the triangle inequality, no client is then over three times as
 // far from any node or service as the farther of the two.
 func pilotZones(s *spec.Run) []string {
-	l, err := s.Zones()
+	l, err := s.Geography().Zones()
 	if err != nil || len(l.Names) == 1 {
 		return []string{s.ClientZones}
 	}
-	net, _ := s.Topology() // s.Zones has already reported any error
+	net, _ := s.Geography().Topology() // s.Zones has already reported any error
 	farthestFrom := func(targets ...netsim.Zone) int {
 		distance := func(zone int) (sum time.Duration) {
 			for _, target := range targets {
@@ -83,7 +83,7 @@ func pilotZones(s *spec.Run) []string {
 		return slices.MaxFunc(l.ClientZones(s.Clients), func(x, y int) int { return cmp.Compare(distance(x), distance(y)) })
 	}
 	first, values := l.OfClient(0), []string{s.ClientZones}
-	if l.Leaders != nil || l.Clients != nil || s.Rate > 0 && s.ReportedLocalities() == nil {
+	if l.Leaders != nil || l.Clients != nil || s.Rate > 0 && s.Geography().ReportedLocalities() == nil {
 		var leaders []netsim.Zone
 		for _, replicas := range replicaNodes(l, s) {
 			leaders = append(leaders, net.Sites[replicas[0]])

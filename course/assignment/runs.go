@@ -107,7 +107,7 @@ func (a *Assignment) checkRuns() error {
 			return errors.New("check: false is not allowed: an incorrect protocol could win")
 		case a.Scope.Shards > 0 && r.Shards > a.Scope.Shards:
 			return fmt.Errorf("%d shards are not allowed: want at most %d, on which the submissions are tested", r.Shards, a.Scope.Shards)
-		case r.HasFailures() && a.Scope.Waives(property.Recovery):
+		case r.Faults().HasFailures() && a.Scope.Waives(property.Recovery):
 			return errors.New("failures need recovery, which is waived: want only one of the two")
 		case first.Identity() != r.Identity():
 			return errors.New("it has several configurations: want one value for each setting but seed, which may be a range such as 1..3")
@@ -129,7 +129,7 @@ func (a *Assignment) checkMetrics(metrics ...metric.Metric) error {
 	_, runs, err := a.expand(standIn)
 	for i := 0; i < len(metrics) && err == nil; i++ {
 		m := metrics[i]
-		if m.NeedsBaseline() || m.Faults && !runs[0].HasFaults() {
+		if m.NeedsBaseline() || m.Faults && !runs[0].Faults().Any() {
 			return fmt.Errorf("%s is not measured in these runs: want another metric", m)
 		}
 		err = spec.CheckMetricScope(&runs[0], m)

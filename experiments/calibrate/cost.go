@@ -136,7 +136,7 @@ func (r *row) startValues(t *table, c cost) (values []startValue, _ error) {
 	for _, name := range c.settings {
 		value, err := rng.ParseDist(run.Get(name))
 		if name == networkName && err != nil {
-			net, err := run.Topology()
+			net, err := run.Geography().Topology()
 			if err != nil || len(net.Zones) > 1 {
 				return nil, t.settingError(r.measurements[0], spec.Change{Setting: name}, errors.New("network: has several zones: want a network with one latency"))
 			}

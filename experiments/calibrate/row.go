@@ -44,7 +44,7 @@ func (r *row) values(m metric.Metric) (values []float64) {
 
 // hasFixedLength reports whether the user chose the length of the runs, so that totals can be compared.
 func (r *row) hasFixedLength() bool {
-	return r.own.has("duration") || r.own.has(requestsName) && !r.runs[0].ExtendsRequests() && r.runs[0].Precision == 0
+	return r.own.has("duration") || r.own.has(requestsName) && !r.runs[0].Length().ExtendsRequests() && r.runs[0].Precision == 0
 }
 
 // grouper turns measurements into rows.

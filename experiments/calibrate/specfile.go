@@ -250,7 +250,7 @@ func commonLength(rows []*row, n *notes) (length Settings) {
 	for _, r := range rows {
 		counted := r.spec.Texts(requestsName) != nil
 		// A shorter run could end before its faults, or would lack its phases.
-		needsItsTime := !counted && r.runs[0].HasFaults() || r.runs[0].HasPhases()
+		needsItsTime := !counted && r.runs[0].Faults().Any() || r.runs[0].HasPhases()
 		if r.flags.has(requestsName) || r.flags.has("duration") || r.flags.has("per-client") || needsItsTime {
 			return nil
 		}

@@ -37,7 +37,7 @@ func Record(ctx context.Context, s spec.Run, limit int) (*runevent.Recording, *r
 // Faults need Raft, so replication none becomes a Raft group of one replica.
 func WithFaults(s spec.Run, plan fault.Plan) spec.Run {
 	s = s.Clone()
-	s.Replicas, s.Replication = s.CopiesOfShard(), "raft" // value: faults need Raft
+	s.Replicas, s.Replication = s.Geography().ReplicasOfShard(), "raft" // value: faults need Raft
 	s.Crash, s.Fault, s.FailureDetection = "", "", len(plan) == 0
 	if len(plan) > 0 {
 		s.Fault = plan.String()

@@ -38,18 +38,18 @@ var generalCommits = []string{"two-phase", "parallel", "coordinator-log"}
 // Check returns why events cannot describe s, or nil if they can. REQUIRES: s is valid.
 func Check(s *spec.Run) *Uncovered {
 	switch {
-	case s.RunsAtNodes():
+	case s.Design().RunsAtNodes():
 		return &Uncovered{StoredProcedures, "logic", s.Logic, "client"}
-	case !slices.Contains(generalCommits, s.AtomicCommit().Name):
+	case !slices.Contains(generalCommits, s.Design().AtomicCommit().Name):
 		return &Uncovered{OwnCommit, "protocol", s.Protocol, "a protocol under two-phase, parallel or coordinator-log commit"}
-	case s.FullyReplicated():
+	case s.Geography().FullyReplicated():
 		return &Uncovered{FullReplication, "full-replication", s.FullReplication, "off"}
-	case s.HasOracle():
+	case s.Design().HasOracle():
 		return &Uncovered{Oracle, "timestamps", "oracle", "counter or clock"}
 	case s.Replication != "raft":
 		return &Uncovered{NoRaft, "replication", s.Replication, "raft"}
 	}
-	plan, _ := s.FaultPlan() // Validate reports an error
+	plan, _ := s.Faults().Plan() // Validate reports an error
 	for _, f := range plan {
 		if !slices.Contains([]string{"crash", "partition", "pause"}, f.Kind.Name) {
 			return &Uncovered{OtherFault, "fault", f.String(), "crash, partition or pause"}

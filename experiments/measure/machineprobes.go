@@ -40,7 +40,7 @@ func concurrency(run *spec.Run, update time.Duration) int {
 // updateShare estimates the share of a run's operations that write, from its first requests.
 func updateShare(run *spec.Run) float64 {
 	const requests, undeclared = 100, 0.5
-	workload, _ := run.NewWorkload() // Expand has validated it.
+	workload, _ := run.Traffic().NewWorkload() // Expand has validated it.
 	generator := workload.Generator(1, "probe", 0)
 	var ops []txnproto.Op
 	for range requests {

@@ -19,7 +19,7 @@ func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
 		Warmup: run.Warmup, Duration: run.Duration, Requests: run.Requests, StarvationAttempts: run.StarvationAttempts,
 		Rate: run.Rate, MaxOpen: run.MaxOpen, MPL: run.MPL, KeepPlace: run.KeepPlace, Policies: run.Policies(), AttemptTimeout: run.AttemptTimeout,
 	}
-	faults, err := run.FaultPlan()
+	faults, err := run.Faults().Plan()
 	if err != nil {
 		return nil, config, err
 	}
@@ -28,25 +28,25 @@ func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
 	if err != nil {
 		return nil, config, err
 	}
-	layout, err := run.Zones()
+	layout, err := run.Geography().Zones()
 	if err != nil {
 		return nil, config, err
 	}
-	workload, err := run.NewWorkload()
+	workload, err := run.Traffic().NewWorkload()
 	if err != nil {
 		return nil, config, err
 	}
-	if config.Deadlines, err = run.Deadlines(workload); err != nil {
+	if config.Deadlines, err = run.Traffic().Deadlines(workload); err != nil {
 		return nil, config, err
 	}
 	plan := &transport.Plan{
 		Protocol: run.Protocol, Params: run.Param, Workload: run.Workload, WorkloadParams: run.WorkloadParam, OpenLoop: run.Rate > 0,
 		Clients: run.Clients, Seed: run.Seed, Nodes: run.Machines, Replicas: layout.Place(run.Shards, run.Replicas), Placement: run.Placement,
-		Network: transport.Delay{Dist: delay}, Fsync: transport.Delay{Dist: run.Fsync}, LogBatch: run.LogBatch, RPCsInFlight: run.MaxRPCsInFlight(),
+		Network: transport.Delay{Dist: delay}, Fsync: transport.Delay{Dist: run.Fsync}, LogBatch: run.LogBatch, RPCsInFlight: run.Log().MaxRPCsInFlight,
 	}
 	plan.ElectionTimeout, plan.Lease = timeouts(run)
 	config.StallTimeout = stallElections * max(plan.ElectionTimeout, time.Second)
-	config.Priorities, err = run.Priorities(workload)
+	config.Priorities, err = run.Traffic().Priorities(workload)
 	return plan, config, err
 }
 
@@ -54,13 +54,13 @@ func Plan(run *spec.Run) (*transport.Plan, load.Config, error) {
 func timeouts(run *spec.Run) (election, lease time.Duration) {
 	detecting := *run
 	detecting.FailureDetection = true
-	t := detecting.Timeouts()
+	t := detecting.Faults().Timeouts()
 	return t.Election, t.Lease
 }
 
 // networkDelay returns the delay that is added to each message.
 func networkDelay(run *spec.Run) (rng.Dist, error) {
-	topology, err := run.Topology()
+	topology, err := run.Geography().Topology()
 	if err != nil {
 		return rng.Dist{}, err
 	}

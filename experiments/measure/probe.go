@@ -67,7 +67,7 @@ func newProber(s *Study) *prober {
 	like := new(slices.MaxFunc(s.Runs, func(a, b spec.Run) int { return a.Machines - b.Machines }))
 	var rowBytes []int64
 	for i := range s.Runs {
-		workload, _ := s.Runs[i].NewWorkload() // Expand has validated it.
+		workload, _ := s.Runs[i].Traffic().NewWorkload() // Expand has validated it.
 		rowBytes = append(rowBytes, int64(max(workload.ValueBytes(), 1)))
 	}
 	return &prober{Study: s, like: like, network: map[string]*probe{}, fsync: map[string]*probe{}, common: values{

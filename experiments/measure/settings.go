@@ -108,7 +108,7 @@ func Expand(s *spec.Spec, local bool) ([]spec.Run, error) {
 			err = errors.Join(err, s.Set("add-clients", "false"))
 		}
 		duration = max(duration, runs[i].Duration) // The default of simulate run covers the surges and the recovery.
-		plan, _ := runs[i].FaultPlan()             // check has validated it.
+		plan, _ := runs[i].Faults().Plan()         // check has validated it.
 		for _, f := range plan {
 			firstSurge = min(firstSurge, f.At)
 		}
@@ -183,7 +183,7 @@ func Notes(s *spec.Spec, runs []spec.Run) (notes []string) {
 
 // hasOwnCPUTime reports whether a class of the workload replaces cpu-op.
 func hasOwnCPUTime(run spec.Run) bool {
-	workload, _ := run.NewWorkload() // Expand has validated it.
+	workload, _ := run.Traffic().NewWorkload() // Expand has validated it.
 	costs, ok := workload.(interface {
 		CPUOp(txnproto.ClassID) (rng.Dist, bool)
 	})
@@ -205,7 +205,7 @@ func check(s *spec.Spec, run *spec.Run) error {
 			return refuse(name, "the value of a row", "each delay is replaced with its fitted time", "a list of values for all rows")
 		}
 	}
-	if s.GivenFor(run, "extend") && (run.ExtendsWarmup() || run.ExtendsRequests()) {
+	if s.GivenFor(run, "extend") && (run.Length().ExtendsWarmup() || run.Length().ExtendsRequests()) {
 		return refuse("extend", run.Get("extend"), "a real run has a fixed length", "none")
 	}
 	if s.GivenFor(run, "add-clients") && run.AddsClients() {
@@ -219,14 +219,14 @@ func checkProtocol(run *spec.Run) error {
 	if err != nil {
 		return err
 	}
-	params, err := run.ProtocolParams()
+	params, err := run.Design().Params()
 	if err != nil {
 		return err
 	}
 	if why := whyUnsupported(p.Under(params)); why != "" {
 		return refuse("protocol", run.Protocol, why, "one of "+strings.Join(protocols(), ", "))
 	}
-	if name := run.AtomicCommit().Name; name != "two-phase" {
+	if name := run.Design().AtomicCommit().Name; name != "two-phase" {
 		return refuse("commit", name, "the cluster has its own implementation of one commit protocol", "two-phase")
 	}
 	return nil
@@ -253,7 +253,7 @@ func checkLoad(run *spec.Run) error {
 	switch {
 	case run.Workload == "sql":
 		return refuse("workload", run.Workload, "the cluster executes no SQL", workloads)
-	case run.FiniteRequests() > 0 && run.PerClient == 0:
+	case run.Length().FiniteRequests() > 0 && run.PerClient == 0:
 		return refuse("workload", run.Workload, "it runs out of requests", workloads)
 	case run.Workload == "ycsb" && undo > 0:
 		return refuse("workload-param", "undo="+run.WorkloadParam["undo"], "the cluster has no savepoints", "undo=0")
@@ -267,7 +267,7 @@ func checkLoad(run *spec.Run) error {
 }
 
 func checkArrivals(run *spec.Run) error {
-	plan, err := run.FaultPlan()
+	plan, err := run.Faults().Plan()
 	switch {
 	case err != nil || run.Crash != "": // checkOthers refuses a crash.
 		return err

@@ -134,7 +134,7 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 		}
 		for _, value := range []string{r.RunLength, "single", "pooled"} {
 			r.RunLength = value
-			if sized, err := s.sized(r); err == nil && inBaseline[pooling{configurationKey(sized), sized.PoolsSeeds()}] {
+			if sized, err := s.sized(r); err == nil && inBaseline[pooling{configurationKey(sized), sized.Length().PoolsSeeds()}] {
 				s.specified[i] = r
 				break
 			}
@@ -159,7 +159,7 @@ func withLength(r spec.Run, requests int) (spec.Run, error) {
 }
 
 func (s *sizer) lacksLength(r spec.Run) bool {
-	return r.ExtendsRequests() && s.job.Spec.Texts("requests") == nil
+	return r.Length().ExtendsRequests() && s.job.Spec.Texts("requests") == nil
 }
 
 // execute returns the result of each run of the job, at its final length.

@@ -68,7 +68,7 @@ func TestUpgradeThatIsNotIdenticalFails(t *testing.T) {
 // byLog is a build that is slower with blocking log writes, and whose runs have the given noise.
 func byLog(noise float64) pool.Engine {
 	return modelled(func(r spec.Run) measures {
-		if r.BlocksInLogWrites() {
+		if r.Log().BlocksInWrites {
 			return measures{650, 1e6, 2e6, 0.001}
 		}
 		return measures{1000, 1e6, 2e6, noise * math.Sqrt(2000/float64(r.Requests))}

@@ -309,7 +309,7 @@ func (t *Test) repeat(ctx context.Context) *property.Failure {
 		return FailureOf(err, run.Command())
 	}
 	if results[0].Digest != results[1].Digest {
-		return FailureOf(userbug.Nondeterministic("two identical simulations differ."), run.CommandOf("verify"))
+		return FailureOf(userbug.Nondeterministic("two identical simulations differ."), run.CommandStating("simulate verify"))
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ func BenchmarkAgainstBareRaft(b *testing.B) {
 			var ours, bare float64
 			for b.Loop() {
 				ours += must(c.Run(plan, config)).Throughput
-				bare += bareThroughput(b, clients, entryOverhead+must(run.NewWorkload()).ValueBytes())
+				bare += bareThroughput(b, clients, entryOverhead+must(run.Traffic().NewWorkload()).ValueBytes())
 			}
 			b.ReportMetric(ours/float64(b.N), "txn/s")
 			b.ReportMetric(bare/float64(b.N), "bare/s")

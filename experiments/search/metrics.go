@@ -25,7 +25,7 @@ func checkMetric(m metric.Metric, r *spec.Run) error {
 		return err
 	case m.NeedsBaseline():
 		return fmt.Errorf("metric %s compares two runs, so a search cannot use it: want throughput", m)
-	case m.Faults && !r.HasFaults():
+	case m.Faults && !r.Faults().Any():
 		return message.Errorf("metric %s is measured only under faults: want %v", m, message.Setting("fault"))
 	case m.Total && r.Precision > 0:
 		return message.Errorf("metric %s grows with the length of a run, which %v varies: want %v or %v",

@@ -71,7 +71,7 @@ func TestAReversalHasTheRatioAndTheCaveatsOfItsRuns(t *testing.T) {
 
 func TestABiasedShortWindowIsReplaced(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("pipeline"), noisy(pipelined(2, func(r *spec.Run, out *reports.Result) {
-		if !r.ExtendsRequests() {
+		if !r.Length().ExtendsRequests() {
 			out.Throughput *= 1.5
 			shortWindow(r, out)
 		}
@@ -83,7 +83,7 @@ func TestABiasedShortWindowIsReplaced(t *testing.T) {
 
 func TestAnUnsteadyScreeningIsRetested(t *testing.T) {
 	r := analyze(t, twoProtocols, varying("pipeline"), noisy(pipelined(0.7, func(r *spec.Run, out *reports.Result) {
-		if !r.ExtendsRequests() {
+		if !r.Length().ExtendsRequests() {
 			unsteady(r, out)
 		}
 	})))

@@ -58,7 +58,7 @@ func TestACombinationIsNotRetestedIfAPartIsEnough(t *testing.T) {
 	execute := noisy(func(r *spec.Run, out *reports.Result) {
 		switch {
 		case r.Protocol != "occ":
-		case r.Pipeline && r.ExtendsRequests():
+		case r.Pipeline && r.Length().ExtendsRequests():
 			out.Throughput *= 1.5
 		case r.Pipeline:
 			out.Throughput *= 0.7

@@ -42,10 +42,10 @@ func newLadder(s *spec.Spec, r *spec.Run) *ladder {
 	if r.Rate > 0 {
 		l.setting, l.given = "rate", r.Rate
 	}
-	if zones, err := r.Zones(); err == nil {
+	if zones, err := r.Geography().Zones(); err == nil {
 		l.unit = zones.Cycle()
 	}
-	if s.GivenFor(r, "requests") && r.Duration == 0 && !r.ExtendsRequests() {
+	if s.GivenFor(r, "requests") && r.Duration == 0 && !r.Length().ExtendsRequests() {
 		l.most = r.Requests / minRequestsPerClient
 	}
 	return l
@@ -198,7 +198,7 @@ func (q *question) loadReport(reversals, tieLeads []sensreport.Reversal) *sensre
 
 // hasNoPeak reports whether a run has settings that a search for its peak load refuses. The run may be nil.
 func hasNoPeak(r *spec.Run) bool {
-	return r != nil && (r.DedicatedClients || r.HasFaults() || r.PerClient > 0 || r.HasPhases())
+	return r != nil && (r.DedicatedClients || r.Faults().Any() || r.PerClient > 0 || r.HasPhases())
 }
 
 func meanLatency(r *result.Result) float64 { return float64(r.Latency.MeanNS) }

@@ -88,7 +88,7 @@ func (l *sampler) freshRange() string { return fmt.Sprintf("%d..%d", l.block+1, 
 // vary returns the run that simulate run would execute for a row with further flags, on the fresh seeds.
 func (l *sampler) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) {
 	method := []spec.Change{{Setting: "seed", Value: l.freshRange()}}
-	if l.by.Metric().Total && base.ExtendsRequests() { // totals are comparable only over equal lengths
+	if l.by.Metric().Total && base.Length().ExtendsRequests() { // totals are comparable only over equal lengths
 		method = append(method, spec.Change{Setting: "requests", Value: strconv.Itoa(base.Requests)})
 	}
 	varied, err := l.spec.Vary(base, append(method, changes...)...)
@@ -105,7 +105,7 @@ func (l *sampler) missingRuns(s sample) (runs []spec.Run) {
 	if !s.stage.fresh {
 		first += screeningOffset
 	}
-	if s.stage.short && r.ExtendsRequests() {
+	if s.stage.short && r.Length().ExtendsRequests() {
 		shorten(&r)
 	}
 	for i := len(l.results[s.series()]); i < s.seeds; i++ {
@@ -121,7 +121,7 @@ func shorten(r *spec.Run) {
 	if r.Rate == 0 {
 		requests = max(requests, shortRequestsPerClient*r.Clients)
 	}
-	if r.ExtendsWarmup() {
+	if r.Length().ExtendsWarmup() {
 		r.Warmup, extend = min(r.Warmup, shortWarmup), "warmup"
 	}
 	r.Requests = min(r.Requests, requests)

@@ -49,7 +49,7 @@ const (
 type Options struct {
 	Metric string   `json:"metric,omitempty"`
 	Vary   []string `json:"vary,omitempty"`
-	// DesignChoices adds the alternatives that alter a protocol itself; see spec.Run.IsDesignChoice.
+	// DesignChoices adds the alternatives that alter a protocol itself; see spec.Design.IsAlteredBy.
 	DesignChoices bool `json:"design_choices,omitempty"`
 }
 

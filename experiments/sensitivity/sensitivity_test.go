@@ -58,7 +58,7 @@ func noisy(m model) search.Executor {
 		for _, j := range jobs {
 			r := &j.Spec
 			out := &reports.Result{Command: r.Command(), Verdict: reports.VerdictOK, Throughput: 1000, Committed: 1000}
-			out.Classes, out.Isolation.Promised = []result.Class{{Name: "all", Committed: 1000}}, r.Guarantees()[0]
+			out.Classes, out.Isolation.Promised = []result.Class{{Name: "all", Committed: 1000}}, r.Design().Guarantees()[0]
 			if out.Spec, err = json.Marshal(r); err != nil {
 				return nil, err
 			}
@@ -241,7 +241,7 @@ func TestCollapse(t *testing.T) {
 			if r.Protocol == "occ" {
 				out.Throughput = 500
 			}
-			if r.Get("retry") == "immediate" && (r.Protocol == "2pl" || winnerCollapsesLater && r.ExtendsRequests()) {
+			if r.Get("retry") == "immediate" && (r.Protocol == "2pl" || winnerCollapsesLater && r.Length().ExtendsRequests()) {
 				out.Verdict = reports.VerdictLivelocked
 			}
 		}))
@@ -301,7 +301,7 @@ func TestACollapseInShortRunsIsNotReported(t *testing.T) {
 			out.Throughput /= 2
 		case r.Protocol == "occ":
 			out.Throughput *= 1.2
-		case long && !r.ExtendsRequests():
+		case long && !r.Length().ExtendsRequests():
 			out.Verdict = reports.VerdictLivelocked
 		}
 	}))

@@ -92,7 +92,7 @@ func (q *question) newTrial(a spec.Alternative) *trial {
 		case t.refusal == nil:
 			t.refusal = err
 		}
-		if (err != nil || t.changed[i]) && slices.ContainsFunc(a.Changes, q.rows[i].base.IsDesignChoice) {
+		if (err != nil || t.changed[i]) && slices.ContainsFunc(a.Changes, q.rows[i].base.Design().IsAlteredBy) {
 			if t.redesigned == nil {
 				t.redesigned = make([]bool, n)
 			}

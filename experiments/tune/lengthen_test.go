@@ -33,7 +33,7 @@ func TestWinnerSurvivesShortRuns(t *testing.T) {
 				return
 			}
 			result.Committed *= 2
-			if c.affected(r) && r.Requests < 6000 && !r.ExtendsRequests() {
+			if c.affected(r) && r.Requests < 6000 && !r.Length().ExtendsRequests() {
 				result.Evidence().Backlog.Grows, result.OldestNS = true, result.WindowNS
 				result.AddNotes(finding.Note(finding.Unsteady, note.Args{Detail: "too short", Changes: note.Changes{}.Set("requests", "7000")}))
 			}

@@ -30,7 +30,7 @@ func partSettings() []setting {
 func usableParts(base *spec.Run, name string, values []string) []string {
 	return slices.DeleteFunc(slices.Clone(values), func(v string) bool {
 		r := base.Clone()
-		return r.Set(name, v) != nil || r.FixedSettings()[name] != "" || r.Validate() != nil || sim.CheckTimestamps(&r) != nil || sameAsDefault(&r, name)
+		return r.Set(name, v) != nil || r.Design().FixedSettings()[name] != "" || r.Validate() != nil || sim.CheckTimestamps(&r) != nil || sameAsDefault(&r, name)
 	})
 }
 
@@ -39,7 +39,7 @@ func sameAsDefault(r *spec.Run, name string) bool {
 	p := txnproto.MustProtocol(r.Protocol)
 	switch {
 	case name == "read-path":
-		return r.CopiesOfShard() == 1
+		return r.Geography().ReplicasOfShard() == 1
 	case name != "commit":
 		return false
 	case r.Shards == 1, execmode.Of(p).CanRunAtShards() && r.Logic == "node":
@@ -47,6 +47,6 @@ func sameAsDefault(r *spec.Run, name string) bool {
 	default:
 		usual := r.Clone()
 		usual.Commit = commit.Default
-		return r.AtomicCommit() == usual.AtomicCommit()
+		return r.Design().AtomicCommit() == usual.Design().AtomicCommit()
 	}
 }

@@ -57,7 +57,7 @@ func (s *tuning) report(g *goal, alpha float64) tunereport.Best {
 	o := s.outcome
 	b := tunereport.Best{
 		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario,
-		Isolation: s.base.Guarantees()[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
+		Isolation: s.base.Design().Guarantees()[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Defaults: map[string]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
@@ -135,7 +135,7 @@ func (s *tuning) command(p racing.Point) string {
 	r := s.runOf(racing.Trial{Point: p, Seed: racing.Seed{Stage: racing.Fresh}, Length: s.outcome.Length})
 	r.Seed = 1 // the default, which Command leaves out
 	command := r.Command()
-	if r.ExtendsRequests() && !r.PoolsSeeds() {
+	if r.Length().ExtendsRequests() && !r.Length().PoolsSeeds() {
 		command += " --run-length single" // the default with several seeds is pooled
 	}
 	return fmt.Sprintf("%s --seed %d..%d", command, s.seed(racing.Seed{Stage: racing.Fresh}), s.seed(racing.Seed{Stage: racing.Fresh, Index: s.outcome.Seeds - 1}))

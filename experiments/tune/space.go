@@ -107,7 +107,7 @@ func (sp *space) add(one setting) bool {
 func (sp *space) addUnlessWeaker(one setting, named bool) {
 	one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool {
 		r := sp.base.Clone()
-		return !named && one.set(&r, v) == nil && r.GuaranteesLess(&sp.base)
+		return !named && one.set(&r, v) == nil && spec.GuaranteesLess(&r, &sp.base)
 	})
 	sp.add(one)
 }
@@ -119,7 +119,7 @@ func (sp *space) addChosen(one setting, asked variation) error {
 		if err := one.set(&r, value); err != nil {
 			return message.ErrorIn("vary", "%w", err)
 		}
-		if _, err := r.ProtocolParams(); err != nil {
+		if _, err := r.Design().Params(); err != nil {
 			return message.ErrorIn("vary", "%w", err)
 		}
 		if err := r.Policies().CheckParams(); err != nil {
@@ -145,13 +145,13 @@ func (sp *space) addChosen(one setting, asked variation) error {
 func (sp *space) selectsIsolation(one *setting) bool {
 	return one.param && slices.ContainsFunc(one.values, func(v string) bool {
 		r := sp.base.Clone()
-		return one.set(&r, v) == nil && r.Guarantees() != nil && !sp.keepsIsolation(one, v)
+		return one.set(&r, v) == nil && r.Design().Guarantees() != nil && !sp.keepsIsolation(one, v)
 	})
 }
 
 func (sp *space) keepsIsolation(one *setting, value string) bool {
 	r := sp.base.Clone()
-	return one.set(&r, value) == nil && slices.Equal(r.Guarantees(), sp.base.Guarantees())
+	return one.set(&r, value) == nil && slices.Equal(r.Design().Guarantees(), sp.base.Design().Guarantees())
 }
 
 // dropInactive removes the settings that have an effect in no configuration, or refuses them.
@@ -199,7 +199,7 @@ func (sp *space) normalize(p racing.Point) bool {
 	if !known {
 		r = sp.run(p)
 		valid = !slices.ContainsFunc(sp.fixed, func(one setting) bool { return !one.activeIn(&r) }) &&
-			slices.Equal(r.Guarantees(), sp.base.Guarantees()) && r.Validate() == nil
+			slices.Equal(r.Design().Guarantees(), sp.base.Design().Guarantees()) && r.Validate() == nil
 		sp.valid[key] = valid
 	}
 	return valid

@@ -277,7 +277,7 @@ func (s *tuning) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: pool.FailureCommand(s.runOf(t), r)})
 	}
 	// The tests for steady state raise too many false alarms in a short window.
-	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0 || t.Length < 1)
+	return g.sample(r, s.base.Faults().Any() || s.base.Length().FiniteRequests() > 0 || t.Length < 1)
 }
 
 // freshRuns returns the results of a point on the first so many fresh seeds.

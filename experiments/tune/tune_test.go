@@ -67,7 +67,7 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 			res := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: result.Latency{Count: 1000, P99NS: 1e8}}
 			res.RaftModel = job.Mode == pool.OnModel
 			res.Spec, _ = r.MarshalJSON()
-			res.Isolation.Promised = r.Guarantees()[0]
+			res.Isolation.Promised = r.Design().Guarantees()[0]
 			model(&r, res)
 			res.Throughput = float64(res.Committed) / (float64(res.WindowNS) / 1e9)
 			if res.Classes == nil {
@@ -92,7 +92,7 @@ func TestRegisteredProtocolIsTunedAtItsIsolationLevel(t *testing.T) {
 		}
 	})
 	for _, r := range runs {
-		if level := r.Guarantees()[0]; level != "serializable" {
+		if level := r.Design().Guarantees()[0]; level != "serializable" {
 			t.Fatalf("%s is %s", r.Command(), level)
 		}
 	}
@@ -109,16 +109,16 @@ func TestOnlyOpenSettingsVaryAndCommandsAreValid(t *testing.T) {
 	for _, r := range runs {
 		// Some protocols have settings of their own, and each protocol's first run has its defaults.
 		base := runs[0]
-		if len(r.FixedSettings()) > 0 || txnproto.MustProtocol(r.Protocol).Defaults != nil {
+		if len(r.Design().FixedSettings()) > 0 || txnproto.MustProtocol(r.Protocol).Defaults != nil {
 			base = runs[slices.IndexFunc(runs, func(first spec.Run) bool { return first.Protocol == r.Protocol })]
 		}
 		for _, name := range spec.RunSettings() {
-			if r.Get(name) != base.Get(name) && r.FixedSettings()[name] == "" && !slices.Contains(open, name) {
+			if r.Get(name) != base.Get(name) && r.Design().FixedSettings()[name] == "" && !slices.Contains(open, name) {
 				t.Fatalf("%s varies %s", r.Command(), name)
 			}
 		}
 		if r.Get("retry") == "immediate" || r.Protocol == "2pl" && r.Param["2pl.victim"] != "oldest" || r.Param[r.Protocol+".detect"] == "off" ||
-			r.Guarantees()[0] != txnproto.MustProtocol(r.Protocol).Promise {
+			r.Design().Guarantees()[0] != txnproto.MustProtocol(r.Protocol).Promise {
 			t.Fatalf("%s overrides a given setting or weakens the protocol", r.Command())
 		}
 	}
@@ -313,9 +313,9 @@ func TestLimitsBeyondTheClientsAreNotSearched(t *testing.T) {
 func TestStaleReadsAreTriedOnlyOnRequest(t *testing.T) {
 	for _, vary := range [][]string{nil, {"read-path"}} {
 		_, runs := tuned(t, "--protocol mv2pl", Options{Budget: 400, Vary: vary}, func(r *spec.Run, result *reports.Result) {
-			result.Committed += uint64(r.MaxStaleness().Milliseconds())
+			result.Committed += uint64(r.Design().MaxStaleness().Milliseconds())
 		})
-		if tried := slices.ContainsFunc(runs, func(r spec.Run) bool { return r.MaxStaleness() > 0 }); tried != (vary != nil) {
+		if tried := slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Design().MaxStaleness() > 0 }); tried != (vary != nil) {
 			t.Errorf("--vary %v: tried stale reads: %v", vary, tried)
 		}
 	}

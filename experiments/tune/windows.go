@@ -33,7 +33,7 @@ type windows struct {
 
 // newWindows returns the windows of the search that starts from r, a run of s.
 func newWindows(s *spec.Spec, r *spec.Run, g *goal) windows {
-	if !r.ExtendsRequests() {
+	if !r.Length().ExtendsRequests() {
 		return windows{}
 	}
 	// A total grows with the window, so totals are comparable only between windows of one length.
@@ -74,7 +74,7 @@ func (w *windows) apply(r *spec.Run, t racing.Trial) {
 	_ = r.Set("requests", strconv.Itoa(int(math.Round(float64(w.standard)*t.Length)))) // a valid count
 	switch {
 	case t.Seed.Stage != racing.Soak || w.equal:
-	case r.ExtendsWarmup():
+	case r.Length().ExtendsWarmup():
 		_ = r.Set("extend", "both") // a valid choice
 	default:
 		_ = r.Set("extend", "requests")

@@ -33,7 +33,7 @@ func (v *Verifier) Determinism(ctx context.Context, runs []spec.Run, repetitions
 		}
 		for n := range repetitions {
 			r := repetition(&runs[i], n)
-			if err := r.CheckFiles(); err != nil {
+			if err := spec.CheckOutputFiles(&r); err != nil {
 				return exit.Bad(err)
 			}
 		}
@@ -129,7 +129,7 @@ func (v *Verifier) repeat(ctx context.Context, r *spec.Run, repetitions int, dir
 		v.Fail()
 	}
 	var line layout.Text
-	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d repetitions match, verdict %s, digest %.8s", repetitions, first.Verdict, first.Digest))
+	line.Wrap(layout.Pad(spec.Slug(r), 28)+" ", fmt.Sprintf("%d repetitions match, verdict %s, digest %.8s", repetitions, first.Verdict, first.Digest))
 	v.Show(line.String())
 	return first, nil
 }

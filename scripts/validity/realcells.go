@@ -72,7 +72,7 @@ func (c *measuredCell) variant() string {
 func (c *measuredCell) conditions() string {
 	s := c.spec
 	words := []string{c.delay().String()}
-	if s.HasFaults() {
+	if s.Faults().Any() {
 		kind, _, _ := strings.Cut(s.Fault, ":")
 		return fmt.Sprintf("`%s`, timeout %v", kind, s.RPCTimeout)
 	}

@@ -16,7 +16,7 @@ func FailedCheck(r *reports.Result) bool {
 // FailureCommand returns the command that shows the failure of a run again.
 func FailureCommand(run spec.Run, r *reports.Result) string {
 	if r.Verdict == result.VerdictModelDiffers {
-		return run.CommandOf("verify")
+		return run.CommandStating("simulate verify")
 	}
 	return run.Command()
 }

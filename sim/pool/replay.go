@@ -129,7 +129,7 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 	if field != "" {
 		r.Verdict = result.VerdictModelDiffers
 		r.SetWhy(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
-			field, message.Use("replication", "raft"), shell.Requote(s.CommandOf("verify"))))
+			field, message.Use("replication", "raft"), shell.Requote(s.CommandStating("simulate verify"))))
 	}
 	return r, err
 }

@@ -57,7 +57,7 @@ func TestModelEqualsLibrary(t *testing.T) {
 		"protocol=occ distribution=uniform requests=1000 warmup=0s clients=400 ops=1 update=1 shards=1 leader-sync=serial,parallel " + distantFollower("20"),
 	} {
 		for _, r := range runsOf(t, settings) {
-			if r.Leaderless() {
+			if r.Design().Leaderless() {
 				continue
 			}
 			if !sim.HasExactModel(&r) {
@@ -105,7 +105,7 @@ func TestReplayFindsADifference(t *testing.T) {
 		}
 		for _, run := range runsOf(t, "protocol=2pl distribution=uniform requests=50 warmup=0s replication=raft,quorum") {
 			r := execute(t, faulty, run, OnBoth)
-			if r.Verdict != result.VerdictModelDiffers || !strings.Contains(r.Why, field) || !strings.Contains(r.Why, run.CommandOf("verify")) {
+			if r.Verdict != result.VerdictModelDiffers || !strings.Contains(r.Why, field) || !strings.Contains(r.Why, run.CommandStating("simulate verify")) {
 				t.Errorf("%s on %s: verdict %s (%s)", field, run.Replication, r.Verdict, r.Why)
 			}
 		}

@@ -33,11 +33,11 @@ func addClientsField() Field {
 
 // AddsClients reports whether Clients is a minimum, which sim.Run raises while it is the bottleneck. Changing Clients
 // disables that.
-func (r *Run) AddsClients() bool { return r.AddClients && r.Rate > 0 && r.hasDefaultClients() }
+func (r *Run) AddsClients() bool { return r.AddClients && r.Rate > 0 && hasDefaultClients(r) }
 
-func (r *Run) hasDefaultClients() bool {
+func hasDefaultClients(r *Run) bool {
 	givesClients := func(p phase) bool { return p.get("clients") != "" }
-	byDefault := cmp.Or(r.regionalDefault("clients"), strconv.Itoa(baseClients))
+	byDefault := cmp.Or(regionalDefault(r, "clients"), strconv.Itoa(baseClients))
 	return strconv.Itoa(r.Clients) == byDefault && !slices.ContainsFunc(r.phases.list, givesClients)
 }
 

@@ -8,15 +8,11 @@ import (
 	"time"
 
 	"interleave/internal/base/param"
-	"interleave/internal/base/parts"
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/kernel/netsim"
 	"interleave/sim/spec/quantity"
 	"interleave/txnproto"
-	"interleave/txnproto/engine/commitwire"
-	"interleave/txnproto/engine/execmode"
-	"interleave/txnproto/engine/policies"
 )
 
 // This file has the plausible alternatives to a run's settings, which simulate sensitivity tries. A setting
@@ -64,7 +60,7 @@ func (f *Field) alternative(r *Run, value string, with ...Change) Alternative {
 
 // needsEnabling reports whether the run would use the setting only after the change f.enabledBy.
 func (f *Field) needsEnabling(r *Run) bool {
-	return f.enabledBy.Setting != "" && !meetsAll(r, f.requires) && r.FixedSettings()[f.enabledBy.Setting] == ""
+	return f.enabledBy.Setting != "" && !meetsAll(r, f.requires) && r.Design().FixedSettings()[f.enabledBy.Setting] == ""
 }
 
 func listed(values ...string) alternativesFunc {
@@ -113,12 +109,16 @@ func (f *Field) around(r *Run, d time.Duration) []Alternative {
 	return all
 }
 
-func otherElectionTimeouts(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().Election) }
+func otherElectionTimeouts(f *Field, r *Run) []Alternative {
+	return f.around(r, r.Faults().Timeouts().Election)
+}
 
-func otherRPCTimeouts(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().RPC) }
+func otherRPCTimeouts(f *Field, r *Run) []Alternative { return f.around(r, r.Faults().Timeouts().RPC) }
 
 // shorterLease has no longer one, which would outlast the election timeout.
-func shorterLease(f *Field, r *Run) []Alternative { return f.around(r, r.Timeouts().Lease)[:1] }
+func shorterLease(f *Field, r *Run) []Alternative {
+	return f.around(r, r.Faults().Timeouts().Lease)[:1]
+}
 
 // otherBandwidths gives a tenth of a bandwidth and an unlimited one, or else 1 Gbit/s in place of an unlimited one.
 func (f *Field) otherBandwidths(r *Run, bytesPerSecond int64) []Alternative {
@@ -133,7 +133,7 @@ func otherDiskBandwidths(f *Field, r *Run) []Alternative {
 }
 
 func otherLinkBandwidths(f *Field, r *Run) []Alternative {
-	if net, err := r.Topology(); err == nil && r.Bandwidth == Unset {
+	if net, err := r.Geography().Topology(); err == nil && r.Bandwidth == Unset {
 		return f.otherBandwidths(r, net.BytesPerSecond)
 	}
 	return f.otherBandwidths(r, r.Bandwidth)
@@ -141,7 +141,7 @@ func otherLinkBandwidths(f *Field, r *Run) []Alternative {
 
 // otherCommits gives the commit protocols other than the one that the run's default stands for.
 func otherCommits(f *Field, r *Run) []Alternative {
-	return listed(slices.DeleteFunc(f.Choices(), func(name string) bool { return name == f.Default || name == r.AtomicCommit().Name })...)(f, r)
+	return listed(slices.DeleteFunc(f.Choices(), func(name string) bool { return name == f.Default || name == r.Design().AtomicCommit().Name })...)(f, r)
 }
 
 // otherReadShares varies the share of writes in the default mix, whose other operations are reads.
@@ -182,7 +182,7 @@ func otherReplicas(f *Field, r *Run) []Alternative {
 // otherCPUs gives scarce and unlimited CPUs, the latter also together with unlimited disks.
 func otherCPUs(f *Field, r *Run) []Alternative {
 	all := listed("1", "0")(f, r)
-	if r.isDiskResident() {
+	if isDiskResident(r) {
 		all = append(all, f.alternative(r, "0", Change{Setting: "data-disks", Value: "0"}))
 	}
 	return all
@@ -209,7 +209,7 @@ func otherNetworks(f *Field, r *Run) []Alternative {
 
 // otherZones gathers the leaders or the clients in the first zone, or both.
 func otherZones(f *Field, r *Run) []Alternative {
-	l, err := r.Zones()
+	l, err := r.Geography().Zones()
 	if err != nil || len(l.Names) < 2 {
 		return nil
 	}
@@ -225,8 +225,8 @@ func otherZones(f *Field, r *Run) []Alternative {
 }
 
 // Alternatives returns the plausible alternatives to the settings and parameters that s leaves at their defaults
-// in its run r. They include design choices (see Run.IsDesignChoice), but nothing that weakens a guarantee (see
-// Run.GuaranteesLess). Pass them to Vary, which may find that one is invalid or has no effect.
+// in its run r. They include design choices (see Design.IsAlteredBy), but nothing that weakens a guarantee (see
+// GuaranteesLess). Pass them to Vary, which may find that one is invalid or has no effect.
 func (s *Spec) Alternatives(r *Run) (all []Alternative) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.alternatives != nil && (f.usedIn(r) || f.needsEnabling(r)) {
@@ -250,7 +250,7 @@ func (a Alternative) weakens(r *Run) bool {
 			return false // Vary reports the error
 		}
 	}
-	return changed.GuaranteesLess(r)
+	return GuaranteesLess(&changed, r)
 }
 
 // GivenAssumptions returns the settings and parameters that the run r uses, and that Alternatives leaves alone because
@@ -267,31 +267,6 @@ func (s *Spec) GivenAssumptions(r *Run) (given []Change) {
 		}
 	}
 	return given
-}
-
-// IsDesignChoice reports whether a change alters the design of the run's protocol, rather than an assumption under
-// which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
-// for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic, and for the parts of
-// a whole system, such as spanner's read path.
-func (r *Run) IsDesignChoice(c Change) bool {
-	protocol := txnproto.MustProtocol(r.Protocol)
-	if c.Setting == "param" {
-		_, d := policies.FindParam(r.Policies().Owners(), c.Param)
-		return d != nil && !d.Assumption
-	}
-	own := protocol.Defaults[c.Setting]
-	ownPart := protocol.System != nil && parts.Is(c.Setting)
-	if c.Setting == "commit" {
-		controller := r.controller(protocol)
-		if needsNone := r.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
-			own = commitwire.DefaultProtocol(controller).Name
-		}
-	}
-	if c.Setting == rpcsInFlightName && protocol.Defaults[logWritesName] == writesAsync {
-		own = "0" // its log has an unlimited pipeline
-	}
-	f, err := fieldNamed(c.Setting)
-	return err == nil && f.usedIn(r) && (f.design || ownPart && c.Value != f.Default || own != "" && own != c.Value)
 }
 
 func (s *Spec) gives(r *Run, c Change) bool {
@@ -322,7 +297,7 @@ func parametersOf(r *Run) (all []parameter) {
 		for _, d := range o.declared {
 			p := parameter{d, Change{o.setting, o.prefix + d.Name, c.Value(d.Name)}, param.Unmet(&param.Param{Requires: d.Requires}, c) == nil}
 			if o.prefix == "" && isHomeParam(d.Name) {
-				p.active, p.change.Value = r.hasHomes(), cmp.Or(p.change.Value, "0")
+				p.active, p.change.Value = r.Geography().hasHomes(), cmp.Or(p.change.Value, "0")
 			}
 			if o.prefix != "" || !shorthands[d.Name] {
 				all = append(all, p)
@@ -366,27 +341,13 @@ func (p *parameter) usualAlternatives(r *Run) (all []Alternative) {
 
 func changesGuarantees(r *Run, c Change) bool {
 	changed := r.Clone()
-	return changed.Set(c.Setting, c.argument()) == nil && changed.Guarantees() != nil && !slices.Equal(changed.Guarantees(), r.Guarantees())
-}
-
-// Guarantees returns the isolation level that the run guarantees for each level that a transaction
-// can request, or nil if its parameters are invalid.
-func (r *Run) Guarantees() []string {
-	params, err := r.ProtocolParams()
-	if err != nil {
-		return nil
-	}
-	var levels []string
-	for l := range txnproto.NumLevels {
-		levels = append(levels, txnproto.MustProtocol(r.Protocol).PromisedTo(l, params))
-	}
-	return levels
+	return changed.Set(c.Setting, c.argument()) == nil && changed.Design().Guarantees() != nil && !slices.Equal(changed.Design().Guarantees(), r.Design().Guarantees())
 }
 
 // GuaranteesLess reports whether r, a variation of the run o, has staler reads or less durable commits. Guarantees
 // covers the isolation levels.
-func (r *Run) GuaranteesLess(o *Run) bool {
-	skips := func(c txnproto.Cost) bool { return r.Avoids(c) != "" && o.Avoids(c) == "" }
-	return r.MaxStaleness() > o.MaxStaleness() || r.CopiesOfShard() < o.CopiesOfShard() || r.LogsWithinZones() && !o.LogsWithinZones() ||
+func GuaranteesLess(r, o *Run) bool {
+	skips := func(c txnproto.Cost) bool { return r.Design().Avoids(c) != "" && o.Design().Avoids(c) == "" }
+	return r.Design().MaxStaleness() > o.Design().MaxStaleness() || r.Geography().ReplicasOfShard() < o.Geography().ReplicasOfShard() || r.Geography().LogsWithinZones() && !o.Geography().LogsWithinZones() ||
 		skips(txnproto.CostLogSync) || skips(txnproto.CostReplication)
 }

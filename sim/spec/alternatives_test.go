@@ -146,14 +146,14 @@ func TestDesignChoices(t *testing.T) {
 		{"protocol=calvin", Change{fullReplicationName, "", copiesAsync}, true},
 		{"protocol=2pl", Change{fullReplicationName, "", copiesAsync}, false},
 	} {
-		if _, r := specWith(t, c.settings); r.IsDesignChoice(c.change) != c.want {
+		if _, r := specWith(t, c.settings); r.Design().IsAlteredBy(c.change) != c.want {
 			t.Errorf("%s: %v is a design choice: want %t", c.settings, c.change, c.want)
 		}
 	}
 	var assumptions []string
 	for _, p := range txnproto.AllProtocols() {
 		for _, d := range p.Params {
-			if r := (Run{Protocol: p.Name}); !r.IsDesignChoice(Change{"param", p.Name + "." + d.Name, d.Default}) {
+			if r := (Run{Protocol: p.Name}); !r.Design().IsAlteredBy(Change{"param", p.Name + "." + d.Name, d.Default}) {
 				assumptions = append(assumptions, p.Name+"."+d.Name)
 			}
 		}

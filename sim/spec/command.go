@@ -12,13 +12,10 @@ import (
 
 // Command returns the command line that repeats the run. It has the settings that differ from
 // their defaults, and those that hold only because they were given.
-func (r *Run) Command() string { return r.CommandOf("run") }
+func (r *Run) Command() string { return r.CommandStating("simulate run") }
 
-// CommandOf is Command for another subcommand that takes the settings of a run, such as verify.
-func (r *Run) CommandOf(subcommand string) string { return r.CommandStating("simulate " + subcommand) }
-
-// CommandStating is Command for a program that has other defaults for some settings. It states those even if they have
-// the defaults of a run.
+// CommandStating is Command for another program, such as simulate verify. If that has other defaults for some settings,
+// it states those even if they have the defaults of a run.
 func (r *Run) CommandStating(program string, settings ...string) string {
 	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
 	c.writeSettings()
@@ -62,7 +59,7 @@ func (s *Spec) CommandFor(runs []Run, seeds string) string {
 		}
 	}
 	merged.flags = slices.Insert(merged.flags, 0, commandFlag{name: "protocol", value: strings.Join(protocols, ",")})
-	if runs[0].ExtendsRequests() && !runs[0].PoolsSeeds() {
+	if runs[0].Length().ExtendsRequests() && !runs[0].Length().PoolsSeeds() {
 		merged.writeFlag(runLengthName, lengthSingle)
 	}
 	merged.writeFlag("seed", seeds)
@@ -125,17 +122,17 @@ func (c *commandLine) needsFlag(f *Field, value string) bool {
 	r := c.run
 	byDefault := c.defaultOf(f, r)
 	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) {
-		if byDefault = ""; r.onOneServer() {
+		if byDefault = ""; onOneServer(r) {
 			byDefault = one
 		}
 	}
 	if f.isPinned(r) {
 		return true
 	}
-	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || r.fixes(f.Name) || f.row.OmitDefault && !f.usedIn(r) {
+	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || isFixed(r, f.Name) || f.row.OmitDefault && !f.usedIn(r) {
 		return false
 	}
-	return !(f.shorthand && f.Default == "" && value == r.workload().declaredDefault(f.Name) && value == r.workload().defaultOf(f.Name))
+	return !(f.shorthand && f.Default == "" && value == r.Traffic().declaredDefault(f.Name) && value == r.Traffic().defaultOf(f.Name))
 }
 
 // writeLength writes any further flags that the command needs to reproduce the length of the run. They are
@@ -146,15 +143,15 @@ func (c *commandLine) writeLength() {
 	requests, _ := fieldNamed("requests")
 	warmup, _ := fieldNamed("warmup")
 	atDefault := func(f *Field) bool { return f.get(r) == f.defaultIn(r) && !f.isPinned(r) }
-	if r.ExtendsRequests() && !atDefault(requests) || r.ExtendsWarmup() && !atDefault(warmup) {
+	if r.Length().ExtendsRequests() && !atDefault(requests) || r.Length().ExtendsWarmup() && !atDefault(warmup) {
 		c.writeFlag("extend", r.Get("extend"))
 		return
 	}
-	keepsRequests := r.canExtend(extendRequests) && !r.ExtendsRequests() || isPlan(r.Fault) && r.FiniteRequests() == 0
+	keepsRequests := r.Length().canExtend(extendRequests) && !r.Length().ExtendsRequests() || isPlan(r.Fault) && r.Length().FiniteRequests() == 0
 	if keepsRequests && atDefault(requests) {
 		c.writeFlag("requests", requests.get(r))
 	}
-	keepsWarmup := r.canExtend(extendWarmup) && !r.ExtendsWarmup() || r.warmupBefore([]string{r.Fault}, r.Warmup) < r.Warmup
+	keepsWarmup := r.Length().canExtend(extendWarmup) && !r.Length().ExtendsWarmup() || r.Faults().warmupBefore([]string{r.Fault}, r.Warmup) < r.Warmup
 	if keepsWarmup && atDefault(warmup) {
 		c.writeFlag("warmup", warmup.get(r))
 	}
@@ -167,14 +164,14 @@ func (r *Run) Identity() string {
 	// run of fixed length has the same identity as in releases without the setting extend. Protocol-specific
 	// and changed defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
 	// those defaults were introduced.
-	c := commandLine{run: r.withBaselineParams(), defaultOf: func(f *Field, r *Run) string { return cmp.Or(f.baselineDefault(), f.commonDefaultIn(r)) }}
+	c := commandLine{run: withBaselineParams(r), defaultOf: func(f *Field, r *Run) string { return cmp.Or(f.baselineDefault(), f.commonDefaultIn(r)) }}
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		c.writeSetting(f)
 		// Two retired settings keep their places.
-		if f.Name == phasesName && r.movesHotSet() {
+		if f.Name == phasesName && r.Traffic().movesHotSet() {
 			c.writeFlag(hotSetName, "shared")
-		} else if f.Name == runLengthName && r.hasStoppingRule() {
+		} else if f.Name == runLengthName && r.Length().hasStoppingRule() {
 			c.writeFlag(stoppingRuleName, "v2")
 		}
 	}
@@ -193,7 +190,7 @@ func (r *Run) Identity() string {
 }
 
 // Slug returns a short label for the run, for use in file names.
-func (r *Run) Slug() string {
+func Slug(r *Run) string {
 	parts := []string{r.Protocol}
 	if r.Workload != "ycsb" {
 		parts = append(parts, r.Workload)

@@ -53,7 +53,7 @@ func (a assignments) rivalsDefault(setting string, r *Run) string {
 }
 
 // followsRival reports whether rivalsDefault explains the value of a setting in r, which is one of the runs.
-func (r *Run) followsRival(setting string, runs []Run) bool {
+func followsRival(r *Run, setting string, runs []Run) bool {
 	value := r.Get(setting)
 	return slices.Contains(machinery, setting) &&
 		anyRun(runs, func(o *Run) bool { return protocolDefault(o.Protocol, setting) == value }) &&
@@ -62,7 +62,7 @@ func (r *Run) followsRival(setting string, runs []Run) bool {
 
 // chooseWaitClause makes operations wait for their locks, unless all protocols can honour the workload's default clause.
 func (d defaults) chooseWaitClause(r *Run) {
-	if _, given := r.WorkloadParam[workloads.WaitParam]; given || !d.implies() || !r.limitsWaitsByDefault() {
+	if _, given := r.WorkloadParam[workloads.WaitParam]; given || !d.implies() || !r.Traffic().limitsWaitsByDefault() {
 		return
 	}
 	protocols := d.given.compared()
@@ -76,7 +76,7 @@ func (d defaults) chooseWaitClause(r *Run) {
 
 // nodesOfNetwork returns the default number of nodes if the network has more zones than the usual nodes occupy, and
 // otherwise "".
-func (r *Run) nodesOfNetwork() string {
+func nodesOfNetwork(r *Run) string {
 	if n := zoneCount(r.Network); n > defaultReplicas {
 		return strconv.Itoa(n)
 	}
@@ -86,17 +86,17 @@ func (r *Run) nodesOfNetwork() string {
 // needsNodesForZones reports whether nodesOfNetwork is the default of r.
 func (a assignments) needsNodesForZones(r *Run) bool {
 	onOneServer := isSQL(r.Workload) && !defaults{given: a}.clusterRequested()
-	return r.nodesOfNetwork() != "" && !r.needsShardPerZone() && !onOneServer
+	return nodesOfNetwork(r) != "" && !r.Geography().hasHomes() && !onOneServer
 }
 
 // needsShardsForCopies reports whether shardsOfCopies is the default of r, because a row of the comparison has a copy
 // of all data in every zone.
 func (a assignments) needsShardsForCopies(r *Run) bool {
-	return !r.needsShardPerZone() && slices.ContainsFunc(a.compared(), a.hasCopies)
+	return !r.Geography().hasHomes() && slices.ContainsFunc(a.compared(), a.hasCopies)
 }
 
 // shardsOfCopies returns the least multiple of the number of zones that is not below the usual number of shards.
-func (r *Run) shardsOfCopies() string {
+func shardsOfCopies(r *Run) string {
 	usual, _ := strconv.Atoi(settingtable.Default("shards"))
 	zones := max(1, zoneCount(r.Network))
 	return strconv.Itoa((usual + zones - 1) / zones * zones)

@@ -88,7 +88,7 @@ func TestAlternativesWeakenNoGuarantee(t *testing.T) {
 	s := regionalSpec(t, "protocol=mv2pl distribution=uniform")
 	runs, _ := s.Expand()
 	for _, a := range s.Alternatives(&runs[0]) {
-		if r, err := s.Vary(&runs[0], a.Changes...); err == nil && (r.MaxStaleness() > 0 || r.CopiesOfShard() < 3) {
+		if r, err := s.Vary(&runs[0], a.Changes...); err == nil && (r.Design().MaxStaleness() > 0 || r.Geography().ReplicasOfShard() < 3) {
 			t.Errorf("%v weakens a guarantee", a.Changes)
 		}
 	}

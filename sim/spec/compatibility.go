@@ -34,7 +34,7 @@ func checkCompatibility(r *Run) error {
 	if !ok {
 		return nil // the validator reports the unknown protocol
 	}
-	c := compatibility{r, p, r.controller(p)}
+	c := compatibility{r, p, r.Design().controller()}
 	if err := c.checkCommit(); err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (c *compatibility) checkSystem() error {
 // checkWritePath rejects buffered writes if a write must reach its shard immediately.
 func (c *compatibility) checkWritePath() error {
 	r, p := c.run, c.controller
-	if !r.BuffersWrites() {
+	if !r.Design().BuffersWrites() {
 		return nil
 	}
 	other, reason := "protocol", execmode.WhyUnbuffered(p)
@@ -117,7 +117,7 @@ func (c *compatibility) checkFollowerReads() error {
 		other, reason = "replication", "has no followers"
 	case r.Replicas == 1:
 		other, reason = "replicas", "leaves no followers"
-	case r.Timestamps == client.FromClock && r.MaxStaleness() <= 2*r.ClockSkew:
+	case r.Timestamps == client.FromClock && r.Design().MaxStaleness() <= 2*r.ClockSkew:
 		return c.incompatible("staleness", "clock-skew", "lets two clocks differ by at least that much", "more than "+units.Duration(2*r.ClockSkew))
 	default:
 		return nil
@@ -128,18 +128,10 @@ func (c *compatibility) checkFollowerReads() error {
 // checkPageWrites rejects page-writes=commit (the force policy) if the protocol's commits never wait for the
 // data disks.
 func (c *compatibility) checkPageWrites() error {
-	if reason := c.run.cannotForcePages(); reason != "" {
+	if reason := c.run.Design().cannotForcePages(); reason != "" {
 		return c.incompatible("page-writes", "protocol", reason, "later")
 	}
 	return nil
-}
-
-// cannotForcePages returns the reason why the run's page-writes=commit cannot take effect, or "" if there is none.
-func (r *Run) cannotForcePages() string {
-	if _, known := txnproto.ProtocolNamed(r.Protocol); !known || r.PageWrites != "commit" || r.PageIO.IsZero() {
-		return ""
-	}
-	return cmp.Or(r.Avoids(txnproto.CostForcedPageWrites), r.Avoids(txnproto.CostPageWrites))
 }
 
 // checkTimestampSource rejects timestamps from local clocks if the protocol is not correct with such timestamps.

@@ -304,7 +304,7 @@ func (s *Spec) conditionalFor(r *Run) assignments {
 		}
 		candidate := maps.Clone(p)
 		for _, candidate[key] = range ofRow.valuesOf(key) {
-			if other := s.conditionals.at(candidate); r.agreement(other) > r.agreement(supplied) {
+			if other := s.conditionals.at(candidate); agreement(r, other) > agreement(r, supplied) {
 				supplied, p[key] = other, candidate[key]
 			}
 		}
@@ -313,9 +313,9 @@ func (s *Spec) conditionalFor(r *Run) assignments {
 }
 
 // agreement returns the number of the assignments if the run has all of them, and otherwise -1.
-func (r *Run) agreement(a assignments) int {
+func agreement(r *Run, a assignments) int {
 	for _, key := range sortedKeys(a) {
-		if setting, param, _ := strings.Cut(key, "."); !r.has(Change{setting, param, a[key].values[0]}) && r.Uses(setting) {
+		if setting, param, _ := strings.Cut(key, "."); !hasChange(r, Change{setting, param, a[key].values[0]}) && r.Uses(setting) {
 			return -1
 		}
 	}

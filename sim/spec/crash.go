@@ -21,30 +21,6 @@ type plannedCrash struct {
 
 const crashForm = "NODE@TIME+DOWN, such as n1@300ms+2s, or NODE@TIME for no restart; separate crashes with commas"
 
-// crashPlan parses and validates the setting crash.
-func (r *Run) crashPlan() ([]plannedCrash, error) {
-	if r.Crash == "" {
-		return nil, nil
-	}
-	if r.Replication != "raft" {
-		return nil, conflictf([]string{"crash", "replication"}, "%q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
-	}
-	var plan []plannedCrash
-	for _, text := range strings.Split(r.Crash, ",") {
-		c, err := parseCrash(strings.TrimSpace(text), r.Machines)
-		if err != nil {
-			return nil, err
-		}
-		for _, before := range plan {
-			if c.overlaps(before) {
-				return nil, message.ErrorIn("crash", "%q: n%d is already down from %v%s: want outages that do not overlap", text, c.Node+1, before.At, before.until())
-			}
-		}
-		plan = append(plan, c)
-	}
-	return plan, nil
-}
-
 // overlaps reports whether both crashes keep the same node down at some time.
 func (c plannedCrash) overlaps(d plannedCrash) bool {
 	endsBefore := func(a, b plannedCrash) bool { return a.Down > 0 && a.At+a.Down < b.At }
@@ -88,4 +64,29 @@ func parseCrash(text string, machines int) (plannedCrash, error) {
 		return plannedCrash{}, message.ErrorIn("crash", "%q: want a TIME and a DOWN of at most %s", text, units.Duration(rng.LongestParam))
 	}
 	return c, nil
+}
+
+// crashes parses and validates the setting crash.
+func (fs Faults) crashes() ([]plannedCrash, error) {
+	r := fs.run
+	if r.Crash == "" {
+		return nil, nil
+	}
+	if r.Replication != "raft" {
+		return nil, conflictf([]string{"crash", "replication"}, "%q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
+	}
+	var plan []plannedCrash
+	for _, text := range strings.Split(r.Crash, ",") {
+		c, err := parseCrash(strings.TrimSpace(text), r.Machines)
+		if err != nil {
+			return nil, err
+		}
+		for _, before := range plan {
+			if c.overlaps(before) {
+				return nil, message.ErrorIn("crash", "%q: n%d is already down from %v%s: want outages that do not overlap", text, c.Node+1, before.At, before.until())
+			}
+		}
+		plan = append(plan, c)
+	}
+	return plan, nil
 }

@@ -70,31 +70,10 @@ func formatDeadlines(given []classValue[time.Duration]) string {
 	return strings.Join(terms, ",")
 }
 
-// Deadlines returns the deadline of each of w's classes, which is 0 if it has none. It returns nil if no class has one.
-func (r *Run) Deadlines(w txnproto.Workload) ([]time.Duration, error) {
-	given, err := parseDeadlines(cmp.Or(r.Deadline, noDeadline))
-	if err != nil {
-		return nil, err
-	}
-	var others time.Duration
-	if at := slices.IndexFunc(given, func(v classValue[time.Duration]) bool { return v.class == otherClasses }); at >= 0 {
-		others = given[at].value
-		given = slices.Delete(given, at, at+1)
-	}
-	table := slices.Repeat([]time.Duration{others}, len(w.Classes()))
-	if err := assignByClass(deadlineName, table, w.Classes(), given); err != nil {
-		return nil, err
-	}
-	if !slices.ContainsFunc(table, func(d time.Duration) bool { return d > 0 }) {
-		return nil, nil
-	}
-	return table, nil
-}
-
 // checkDeadlines also refuses a closed loop that abandons requests faster than the nodes can discard them. Its clients
 // wait for nothing, so their messages would pile up without bound.
 func checkDeadlines(r *Run, w txnproto.Workload) error {
-	deadlines, err := r.Deadlines(w)
+	deadlines, err := r.Traffic().Deadlines(w)
 	if err != nil || deadlines == nil || slices.Contains(deadlines, 0) || r.Rate > 0 || r.CPUs == 0 {
 		return err
 	}
@@ -137,11 +116,11 @@ func checkDeadlineFloor(r *Run) error {
 	if !slices.ContainsFunc(given, func(v classValue[time.Duration]) bool { return hasty(v.value) }) {
 		return err // A workload can be slow to build.
 	}
-	w, err := r.NewWorkload()
+	w, err := r.Traffic().NewWorkload()
 	if err != nil {
 		return err
 	}
-	deadlines, err := r.Deadlines(w)
+	deadlines, err := r.Traffic().Deadlines(w)
 	slowedByOtherClass := !r.DedicatedClients && slices.ContainsFunc(deadlines, func(d time.Duration) bool { return !hasty(d) })
 	if slowedByOtherClass || !slices.ContainsFunc(deadlines, hasty) {
 		return err
@@ -153,4 +132,25 @@ func deadlineTooShort(r *Run, least time.Duration) error {
 	return conflictf([]string{deadlineName, "clients", "think", "cpu-message"},
 		"%s lets %s abandon requests faster than the nodes can discard them: want at least %s, or a think time",
 		r.Deadline, units.Plural(r.Clients, "client"), units.Duration(least))
+}
+
+// Deadlines returns the deadline of each of w's classes, which is 0 if it has none. It returns nil if no class has one.
+func (t Traffic) Deadlines(w txnproto.Workload) ([]time.Duration, error) {
+	given, err := parseDeadlines(cmp.Or(t.run.Deadline, noDeadline))
+	if err != nil {
+		return nil, err
+	}
+	var others time.Duration
+	if at := slices.IndexFunc(given, func(v classValue[time.Duration]) bool { return v.class == otherClasses }); at >= 0 {
+		others = given[at].value
+		given = slices.Delete(given, at, at+1)
+	}
+	table := slices.Repeat([]time.Duration{others}, len(w.Classes()))
+	if err := assignByClass(deadlineName, table, w.Classes(), given); err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(table, func(d time.Duration) bool { return d > 0 }) {
+		return nil, nil
+	}
+	return table, nil
 }

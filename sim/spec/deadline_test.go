@@ -23,7 +23,7 @@ func TestDeadlines(t *testing.T) {
 		"-1s":                    `"-1s" is not allowed`,
 	} {
 		r := Run{Deadline: setting}
-		if got := fmt.Sprint(r.Deadlines(w)); !strings.Contains(got, want) {
+		if got := fmt.Sprint(r.Traffic().Deadlines(w)); !strings.Contains(got, want) {
 			t.Errorf("%q gives %s, want %s", setting, got, want)
 		}
 	}

@@ -79,7 +79,7 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if f.Name == "protocol" && d.protocols != nil {
 		return d.protocols
 	}
-	if v := d.upgrade.formerDefault(f.Name, r); v != "" && r.phaseDefault(f.Name) == "" {
+	if v := d.upgrade.formerDefault(f.Name, r); v != "" && phaseDefault(r, f.Name) == "" {
 		return f.splitDefault(v)
 	}
 	// Timeouts and retransmissions have a cost, which the baseline of a fault plan must have too.
@@ -93,13 +93,13 @@ func (d defaults) values(f *Field, r *Run) []string {
 	}
 	if f.Name == "warmup" { // All plans of a sweep get the same warm-up, like the same duration.
 		usual, _ := time.ParseDuration(f.defaultIn(r))
-		return []string{units.Duration(r.warmupBefore(append([]string{r.Fault}, d.given["fault"].values...), usual))}
+		return []string{units.Duration(r.Faults().warmupBefore(append([]string{r.Fault}, d.given["fault"].values...), usual))}
 	}
 	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) && !d.clusterRequested() {
 		return []string{one}
 	}
 	if f.Name == "shards" && d.given.needsShardsForCopies(r) {
-		return []string{r.shardsOfCopies()}
+		return []string{shardsOfCopies(r)}
 	}
 	if v := cmp.Or(d.given.rivalsDefault(f.Name, r), f.defaultIn(r)); v != "" {
 		if f.Name == "distribution" && v == f.Default {
@@ -139,7 +139,7 @@ func (d defaults) complete(r *Run) error {
 	}
 	d.upgrade.applySettings(r)
 	d.chooseBackoffMax(r)
-	if !d.given.has("leaders") && r.impliedDefault("leaders") != "" { // a sweep chooses the clients' zones later
+	if !d.given.has("leaders") && impliedDefault(r, "leaders") != "" { // a sweep chooses the clients' zones later
 		d.setAgain("leaders", r)
 	}
 	d.coverHotSet(r)
@@ -173,7 +173,7 @@ func (d defaults) keepSmallBankMix(r *Run) {
 func (t table) resetUnused(r *Run) error {
 	for i := range t {
 		f := &t[i]
-		if f.shorthand || f.Kind == KindMap || f.usedIn(r) || r.fixes(f.Name) {
+		if f.shorthand || f.Kind == KindMap || f.usedIn(r) || isFixed(r, f.Name) {
 			continue
 		}
 		if err := f.set(r, f.firstDefault()); err != nil {
@@ -181,7 +181,7 @@ func (t table) resetUnused(r *Run) error {
 		}
 	}
 	for name := range r.WorkloadParam { // order: each entry is kept or deleted independently of the others
-		if !r.workload().uses(name) {
+		if !r.Traffic().uses(name) {
 			delete(r.WorkloadParam, name)
 		}
 	}
@@ -197,8 +197,8 @@ func (t table) completeParams(r *Run) error {
 	r.Param = r.Policies().OwnParams()
 	for i := range t {
 		f := &t[i]
-		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.workload().uses(f.Name) {
-			if err := f.set(r, r.workload().defaultOf(f.Name)); err != nil {
+		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.Traffic().uses(f.Name) {
+			if err := f.set(r, r.Traffic().defaultOf(f.Name)); err != nil {
 				return err
 			}
 		}
@@ -232,23 +232,23 @@ func (d defaults) clusterRequested() bool {
 }
 
 // onOneServer reports whether the run is an SQL workload with the settings of oneServer.
-func (r *Run) onOneServer() bool {
+func onOneServer(r *Run) bool {
 	return isSQL(r.Workload) && r.Regions == "" && r.Shards == 1 && r.Machines == 1 && r.Replication == "none"
 }
 
 // defaultIn returns the default of the setting in the partially built run r. For example, some
 // workloads specify their number of clients or requests, and a YCSB core mix implies a distribution.
 func (f *Field) defaultIn(r *Run) string {
-	if d := cmp.Or(protocolDefault(r.Protocol, f.Name), r.impliedDefault(f.Name)); d != "" {
+	if d := cmp.Or(protocolDefault(r.Protocol, f.Name), impliedDefault(r, f.Name)); d != "" {
 		return d
 	}
-	if f.Name == "machines" && !r.needsShardPerZone() {
-		return cmp.Or(r.nodesOfNetwork(), f.Default)
+	if f.Name == "machines" && !r.Geography().hasHomes() {
+		return cmp.Or(nodesOfNetwork(r), f.Default)
 	}
 	common := f.commonDefaultIn(r)
 	if f.Name == "requests" {
-		if usual, _ := strconv.Atoi(common); r.requestsToMoveHotSet() > usual {
-			return strconv.Itoa(r.requestsToMoveHotSet())
+		if usual, _ := strconv.Atoi(common); r.Traffic().requestsToMoveHotSet() > usual {
+			return strconv.Itoa(r.Traffic().requestsToMoveHotSet())
 		}
 	}
 	return common
@@ -256,7 +256,7 @@ func (f *Field) defaultIn(r *Run) string {
 
 // commonDefaultIn is like defaultIn, but ignores the protocol's own defaults, the implied ones and the network's number of nodes.
 func (f *Field) commonDefaultIn(r *Run) string {
-	if d := cmp.Or(r.phaseDefault(f.Name), r.regionalDefault(f.Name)); d != "" {
+	if d := cmp.Or(phaseDefault(r, f.Name), regionalDefault(r, f.Name)); d != "" {
 		return d
 	}
 	own := 0
@@ -267,7 +267,7 @@ func (f *Field) commonDefaultIn(r *Run) string {
 		own = workloadInfo(r.Workload).Requests
 		switch {
 		case r.PerClient > 0:
-			own = r.FiniteRequests()
+			own = r.Length().FiniteRequests()
 		case own > 0:
 		case r.Precision > 0:
 			own = maxRequestsForPrecision
@@ -282,11 +282,11 @@ func (f *Field) commonDefaultIn(r *Run) string {
 			return units.Duration(w)
 		}
 	case addClientsName:
-		return strconv.FormatBool(r.Rate > 0 && r.hasDefaultClients())
+		return strconv.FormatBool(r.Rate > 0 && hasDefaultClients(r))
 	case starvationRuleName:
-		return r.defaultStarvationRule()
+		return defaultStarvationRule(r)
 	case "clock-skew":
-		if r.FixedSettings()["timestamps"] == "clock" {
+		if r.Design().FixedSettings()["timestamps"] == "clock" {
 			return units.Duration(systemClockSkew)
 		}
 	case "logic":

@@ -26,7 +26,7 @@ func extendField() Field {
 		Name: "extend", Group: groupMeasure, Kind: KindChoice, single: true,
 		Choices: oneOf(extendBoth, extendWarmup, extendRequests, extendNone),
 		Help:    "what to extend until the run reaches steady state: warmup, requests, both or none (default: whichever of the two is not given)",
-		get:     func(r *Run) string { return extendName(r.ExtendsWarmup(), r.ExtendsRequests()) },
+		get:     func(r *Run) string { return extendName(r.Length().ExtendsWarmup(), r.Length().ExtendsRequests()) },
 	}
 	choices := f.Choices()
 	f.set = func(r *Run, s string) error {
@@ -34,7 +34,7 @@ func extendField() Field {
 		if s != extendName(warmup, requests) {
 			return unknownName("extend", s, choices)
 		}
-		r.extend(warmup, requests)
+		setExtension(r, warmup, requests)
 		return nil
 	}
 	return f
@@ -53,8 +53,8 @@ func extendName(warmup, requests bool) string {
 	}
 }
 
-// extend marks the current values of Warmup and Requests as minimums, or as exact.
-func (r *Run) extend(warmup, requests bool) {
+// setExtension marks the current values of Warmup and Requests as minimums, or as exact.
+func setExtension(r *Run, warmup, requests bool) {
 	r.extension = extension{warmup: warmup, requests: requests}
 	if warmup {
 		r.extension.minWarmup = r.Warmup
@@ -62,28 +62,6 @@ func (r *Run) extend(warmup, requests bool) {
 	if requests {
 		r.extension.minRequests = r.Requests
 	}
-}
-
-// ExtendsWarmup reports whether Warmup is a minimum, which the run extends until its initial transient
-// is over. Changing Warmup disables the extension.
-func (r *Run) ExtendsWarmup() bool {
-	return r.extension.warmup && r.extension.minWarmup == r.Warmup && r.canExtend(extendWarmup)
-}
-
-// ExtendsRequests reports whether Requests is a minimum, which the run extends until its confidence
-// intervals are reliable. Changing Requests disables the extension.
-func (r *Run) ExtendsRequests() bool {
-	return r.extension.requests && r.extension.minRequests == r.Requests && r.canExtend(extendRequests)
-}
-
-// canExtend reports whether the run could extend a setting. Finite workloads, phases and fault plans have no
-// steady state to wait for, and duration and precision are stopping rules of their own.
-func (r *Run) canExtend(setting string) bool {
-	if setting != extendWarmup && setting != extendRequests {
-		return false
-	}
-	finite := r.PerClient > 0 || workloadInfo(r.Workload).Requests > 0
-	return !finite && !r.changesOverTime() && !r.HasFaults() && !r.DetectsFailures() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
 }
 
 // chooseExtension sets extend in a run whose other settings are chosen. By default, a run extends the
@@ -96,5 +74,5 @@ func (d defaults) chooseExtension(r *Run) {
 		// Runs with faults or failure detection are never extended, and the others of their sweep must be comparable with them.
 		warmup, requests = false, false
 	}
-	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))
+	setExtension(r, warmup && r.Length().canExtend(extendWarmup), requests && r.Length().canExtend(extendRequests))
 }

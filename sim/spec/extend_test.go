@@ -69,16 +69,16 @@ func TestExtend(t *testing.T) {
 func TestAssignedLengthsAreFixed(t *testing.T) {
 	r := firstRun(t, New(), "seed=1")
 	r.Requests = 500
-	if r.ExtendsRequests() || !r.ExtendsWarmup() {
+	if r.Length().ExtendsRequests() || !r.Length().ExtendsWarmup() {
 		t.Error(r.Identity())
 	}
-	if err := r.Set("warmup", "100ms"); err != nil || r.ExtendsWarmup() {
+	if err := r.Set("warmup", "100ms"); err != nil || r.Length().ExtendsWarmup() {
 		t.Error(r.Identity(), err)
 	}
 }
 
 func TestSweepOfFailureDetectionHasEqualWindows(t *testing.T) {
-	if r := firstRun(t, New(), "failure-detection=false,true"); r.FailureDetection || r.ExtendsWarmup() || r.ExtendsRequests() {
+	if r := firstRun(t, New(), "failure-detection=false,true"); r.FailureDetection || r.Length().ExtendsWarmup() || r.Length().ExtendsRequests() {
 		t.Errorf("%s extends %s, want none, like the run with failure detection", r.Command(), r.Get("extend"))
 	}
 }

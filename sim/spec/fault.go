@@ -31,15 +31,135 @@ func faultField() Field {
 	return f
 }
 
-// HasFaults reports whether the run injects any fault, through Fault or Crash.
-func (r *Run) HasFaults() bool { return r.Crash != "" || isPlan(r.Fault) }
+// Faults describes the faults of a run, which the settings fault and crash plan, and the timeouts that detect them.
+type Faults struct{ run *Run }
+
+// Faults returns the faults of the run.
+func (r *Run) Faults() Faults { return Faults{r} }
+
+// Any reports whether the run injects any fault, through Fault or Crash.
+func (fs Faults) Any() bool { return fs.run.Crash != "" || isPlan(fs.run.Fault) }
 
 // HasFailures reports whether the run injects any fault other than a surge.
-func (r *Run) HasFailures() bool { return r.Crash != "" || plansFailures(r.Fault) }
+func (fs Faults) HasFailures() bool { return fs.run.Crash != "" || plansFailures(fs.run.Fault) }
 
-// DetectsFailures reports whether heartbeats, keepalives and timeouts are simulated.
-func (r *Run) DetectsFailures() bool {
-	return r.HasFailures() || r.FailureDetection && r.usesRaft()
+// Detected reports whether heartbeats, keepalives and timeouts are simulated.
+func (fs Faults) Detected() bool {
+	return fs.HasFailures() || fs.run.FailureDetection && usesRaft(fs.run)
+}
+
+// Shape returns the dimensions of the cluster, against which fault targets are checked.
+func (fs Faults) Shape() fault.Shape {
+	r := fs.run
+	layout, _ := r.Geography().Zones() // Validate reports an error
+	services := commit.ServiceNames(r.Design().Services())
+	if r.Design().HasOracle() {
+		services = append(services, fault.Oracle)
+	}
+	return fault.Shape{
+		Nodes: r.Machines, Shards: r.Shards, Replicas: r.Geography().ReplicasOfShard(), Clients: atStart(r).Clients, Zones: layout,
+		Services: services, LogicAtNodes: r.Design().RunsAtNodes(), OpenLoop: r.Rate > 0, Protocol: r.Protocol,
+	}
+}
+
+// Plan returns the validated faults of Crash and Fault as one plan.
+func (fs Faults) Plan() (fault.Plan, error) {
+	crashes, err := fs.crashes()
+	if err != nil {
+		return nil, err
+	}
+	var plan fault.Plan
+	for _, c := range crashes {
+		plan = append(plan, fault.Fault{Kind: fault.Crash, A: fault.Side{{Role: fault.RoleNode, Index: int(c.Node)}}, At: c.At, Duration: c.Down})
+	}
+	if !isPlan(fs.run.Fault) {
+		return plan, nil
+	}
+	more, err := fault.Parse(fs.run.Fault)
+	if err != nil {
+		return nil, message.ErrorIn("fault", "%w", err)
+	}
+	return append(plan, more...), fs.checkPlan(more)
+}
+
+// checkPlan checks a fault plan against the run's other settings.
+func (fs Faults) checkPlan(plan fault.Plan) error {
+	r := fs.run
+	switch {
+	case r.Replication != "raft" && plan.HasFailures():
+		return conflictf([]string{"fault", "replication"}, "%q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
+	case plan.Surges().Peak() > fault.MaxSurge:
+		return message.ErrorIn("fault", "%q multiplies the arrival rate by %v where its surges overlap: want at most %d", r.Fault, plan.Surges().Peak(), fault.MaxSurge)
+	case r.Precision > 0:
+		return conflictf([]string{"precision", "fault"}, "%v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
+	}
+	if e, ok := errors.AsType[*fault.ShapeError](plan.Check(fs.Shape())); ok {
+		return conflictf([]string{"fault", e.Setting}, "%w", e)
+	}
+	i := slices.IndexFunc(plan, func(f fault.Fault) bool { return f.Kind == fault.ClientDeath && f.Duration == 0 })
+	if i >= 0 && r.Duration == 0 && (r.Length().FiniteRequests() > 0 || plan.KillsAllClients(fs.Shape())) {
+		return conflictf([]string{"fault", "requests", "per-client"}, "%q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
+	}
+	return nil
+}
+
+// times returns when the faults of the run have taken effect and healed, and when it has had time to recover from them.
+func (fs Faults) times() (over, recovered time.Duration) {
+	const longestAwaited = time.Minute // A longer fault counts as one that does not heal.
+	plan, _ := fs.Plan()               // Validate reports an error
+	if len(plan) == 0 {
+		return 0, 0
+	}
+	timeouts := fs.Timeouts()
+	for _, f := range plan {
+		end := f.At
+		if f.Duration <= longestAwaited {
+			end += f.Duration
+		}
+		over, recovered = max(over, end, f.At+timeouts.Election), max(recovered, end+timeouts.Recovery())
+	}
+	return over, min(recovered+drainTime(plan), fs.run.MaxVirtualTime-1)
+}
+
+// warmupBefore returns a default warm-up that ends before the faults of the run and of the given plans.
+func (fs Faults) warmupBefore(plans []string, usual time.Duration) time.Duration {
+	first := usual
+	crashes, _ := fs.crashes() // an error is reported with the run's validation
+	for _, c := range crashes {
+		first = min(first, c.At)
+	}
+	for _, text := range plans {
+		plan, _ := fault.Parse(text) // the parser has validated it
+		for _, f := range plan {
+			first = min(first, f.At)
+		}
+	}
+	if first < usual {
+		return first / 2 // The window also gets some time without faults.
+	}
+	return usual
+}
+
+// checkMeasured rejects a length that leaves a fault of the run outside the measurement window. A fault that never heals, or
+// that is in effect from the start, is a condition of the run, so a given warm-up may include its onset.
+func (fs Faults) checkMeasured() error {
+	r := fs.run
+	plan, _ := fs.Plan() // The run is valid.
+	for _, f := range plan {
+		isCondition := f.Duration == 0 || f.At == 0 && f.Duration > r.Warmup
+		_, recovered := fs.times()
+		switch {
+		case r.HasPhases() && f.At >= r.Duration:
+			return conflictf([]string{phasesName, "fault", "crash"}, "they end after %s, before the fault %s: want a longer last phase, or an earlier fault", units.Duration(r.Duration), f)
+		case f.At >= r.MaxVirtualTime:
+			return conflictf([]string{"max-virtual-time", "fault", "crash"}, "%s ends the run before the fault %s: want a longer limit, or an earlier fault", units.Duration(r.MaxVirtualTime), f)
+		case r.Duration > 0 && f.At >= r.Duration:
+			return conflictf([]string{"duration", "fault", "crash"}, "%s ends the run before the fault %s: want %s, or no duration", units.Duration(r.Duration), f, units.Duration(recovered))
+		case f.At < r.Warmup && !isCondition:
+			return conflictf([]string{"warmup", "fault", "crash"}, "%s includes the fault %s, which would not be measured: want at most %s, or leave it out", units.Duration(r.Warmup), f, units.Duration(f.At))
+		}
+	}
+	return nil
 }
 
 const failureDetectionName = "failure-detection"
@@ -61,59 +181,6 @@ func plansFailures(value string) bool {
 	}
 	plan, _ := fault.Parse(value) // Validate reports an error
 	return plan.HasFailures()
-}
-
-// FaultShape returns the dimensions of the cluster, against which fault targets are checked.
-func (r *Run) FaultShape() fault.Shape {
-	layout, _ := r.Zones() // Validate reports an error
-	services := commit.ServiceNames(r.Services())
-	if r.HasOracle() {
-		services = append(services, fault.Oracle)
-	}
-	return fault.Shape{
-		Nodes: r.Machines, Shards: r.Shards, Replicas: r.CopiesOfShard(), Clients: r.atStart().Clients, Zones: layout,
-		Services: services, LogicAtNodes: r.RunsAtNodes(), OpenLoop: r.Rate > 0, Protocol: r.Protocol,
-	}
-}
-
-// FaultPlan returns the validated faults of Crash and Fault as one plan.
-func (r *Run) FaultPlan() (fault.Plan, error) {
-	crashes, err := r.crashPlan()
-	if err != nil {
-		return nil, err
-	}
-	var plan fault.Plan
-	for _, c := range crashes {
-		plan = append(plan, fault.Fault{Kind: fault.Crash, A: fault.Side{{Role: fault.RoleNode, Index: int(c.Node)}}, At: c.At, Duration: c.Down})
-	}
-	if !isPlan(r.Fault) {
-		return plan, nil
-	}
-	more, err := fault.Parse(r.Fault)
-	if err != nil {
-		return nil, message.ErrorIn("fault", "%w", err)
-	}
-	return append(plan, more...), r.checkPlan(more)
-}
-
-// checkPlan checks a fault plan against the run's other settings.
-func (r *Run) checkPlan(plan fault.Plan) error {
-	switch {
-	case r.Replication != "raft" && plan.HasFailures():
-		return conflictf([]string{"fault", "replication"}, "%q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
-	case plan.Surges().Peak() > fault.MaxSurge:
-		return message.ErrorIn("fault", "%q multiplies the arrival rate by %v where its surges overlap: want at most %d", r.Fault, plan.Surges().Peak(), fault.MaxSurge)
-	case r.Precision > 0:
-		return conflictf([]string{"precision", "fault"}, "%v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
-	}
-	if e, ok := errors.AsType[*fault.ShapeError](plan.Check(r.FaultShape())); ok {
-		return conflictf([]string{"fault", e.Setting}, "%w", e)
-	}
-	i := slices.IndexFunc(plan, func(f fault.Fault) bool { return f.Kind == fault.ClientDeath && f.Duration == 0 })
-	if i >= 0 && r.Duration == 0 && (r.FiniteRequests() > 0 || plan.KillsAllClients(r.FaultShape())) {
-		return conflictf([]string{"fault", "requests", "per-client"}, "%q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
-	}
-	return nil
 }
 
 // hasFaultPlan reports whether any run has a fault plan.
@@ -142,7 +209,7 @@ func drainTime(plan fault.Plan) time.Duration {
 // applies. The duration covers the last fault and the recovery from it. It is the same for all fault plans and
 // timeouts of a sweep, including --fault none, so that their results are comparable.
 func (d defaults) faultPlanDuration(r *Run) string {
-	if !d.given.hasFaultPlan() || d.given.has("requests") || r.FiniteRequests() > 0 {
+	if !d.given.hasFaultPlan() || d.given.has("requests") || r.Length().FiniteRequests() > 0 {
 		return ""
 	}
 	// The parser has validated all values.
@@ -158,68 +225,10 @@ func (d defaults) faultPlanDuration(r *Run) string {
 		plan, _ := fault.Parse(v)
 		end = max(end, plan.End()+drainTime(plan))
 	}
-	crashes, _ := r.crashPlan() // an error is reported with the run's validation
+	crashes, _ := r.Faults().crashes() // an error is reported with the run's validation
 	for _, c := range crashes {
 		end = max(end, c.At+c.Down)
 	}
 	slowest := delaysOf(r).timeouts(longest("election-timeout"), r.Lease, longest("rpc-timeout"))
 	return units.Duration(min(end+slowest.Recovery(), rng.LongestParam))
-}
-
-// faultTimes returns when the faults of r have taken effect and healed, and when it has had time to recover from them.
-func (r *Run) faultTimes() (over, recovered time.Duration) {
-	const longestAwaited = time.Minute // A longer fault counts as one that does not heal.
-	plan, _ := r.FaultPlan()           // Validate reports an error
-	if len(plan) == 0 {
-		return 0, 0
-	}
-	timeouts := r.Timeouts()
-	for _, f := range plan {
-		end := f.At
-		if f.Duration <= longestAwaited {
-			end += f.Duration
-		}
-		over, recovered = max(over, end, f.At+timeouts.Election), max(recovered, end+timeouts.Recovery())
-	}
-	return over, min(recovered+drainTime(plan), r.MaxVirtualTime-1)
-}
-
-// warmupBefore returns a default warm-up that ends before the faults of r and of the given plans.
-func (r *Run) warmupBefore(plans []string, usual time.Duration) time.Duration {
-	first := usual
-	crashes, _ := r.crashPlan() // an error is reported with the run's validation
-	for _, c := range crashes {
-		first = min(first, c.At)
-	}
-	for _, text := range plans {
-		plan, _ := fault.Parse(text) // the parser has validated it
-		for _, f := range plan {
-			first = min(first, f.At)
-		}
-	}
-	if first < usual {
-		return first / 2 // The window also gets some time without faults.
-	}
-	return usual
-}
-
-// checkFaultsMeasured rejects a length that leaves a fault of r outside the measurement window. A fault that never heals, or
-// that is in effect from the start, is a condition of the run, so a given warm-up may include its onset.
-func (r *Run) checkFaultsMeasured() error {
-	plan, _ := r.FaultPlan() // The run is valid.
-	for _, f := range plan {
-		isCondition := f.Duration == 0 || f.At == 0 && f.Duration > r.Warmup
-		_, recovered := r.faultTimes()
-		switch {
-		case r.HasPhases() && f.At >= r.Duration:
-			return conflictf([]string{phasesName, "fault", "crash"}, "they end after %s, before the fault %s: want a longer last phase, or an earlier fault", units.Duration(r.Duration), f)
-		case f.At >= r.MaxVirtualTime:
-			return conflictf([]string{"max-virtual-time", "fault", "crash"}, "%s ends the run before the fault %s: want a longer limit, or an earlier fault", units.Duration(r.MaxVirtualTime), f)
-		case r.Duration > 0 && f.At >= r.Duration:
-			return conflictf([]string{"duration", "fault", "crash"}, "%s ends the run before the fault %s: want %s, or no duration", units.Duration(r.Duration), f, units.Duration(recovered))
-		case f.At < r.Warmup && !isCondition:
-			return conflictf([]string{"warmup", "fault", "crash"}, "%s includes the fault %s, which would not be measured: want at most %s, or leave it out", units.Duration(r.Warmup), f, units.Duration(f.At))
-		}
-	}
-	return nil
 }

@@ -101,14 +101,14 @@ func TestTimeouts(t *testing.T) {
 		"fault=pause:n1@1s lease=100ms rpc-timeout=5ms": {1000 * ms, 100 * ms, 25 * ms, 5 * ms},
 		"fault=pause:n1@1s network=100ms":               {2100 * ms, 1050 * ms, 210 * ms, 800 * ms},
 	} {
-		if got := mustExpandSweep(t, settings)[0].Timeouts(); got != want {
+		if got := mustExpandSweep(t, settings)[0].Faults().Timeouts(); got != want {
 			t.Errorf("%s: got %+v, want %+v", settings, got, want)
 		}
 	}
 }
 
 func TestCrashJoinsThePlan(t *testing.T) {
-	plan, err := mustExpandSweep(t, "crash=n1@1s+2s,n2@5s fault=pause:n3@1s")[0].FaultPlan()
+	plan, err := mustExpandSweep(t, "crash=n1@1s+2s,n2@5s fault=pause:n3@1s")[0].Faults().Plan()
 	if want := "crash:n1@1s+2s,crash:n2@5s,pause:n3@1s"; err != nil || plan.String() != want {
 		t.Errorf("got %v (%v), want %s", plan, err, want)
 	}

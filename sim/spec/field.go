@@ -61,7 +61,7 @@ type Field struct {
 	shorthand bool   // the setting is a shorthand for the workload parameter of the same name
 	load      bool   // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
 	assumed   bool   // a value from a testbed's configuration is the converter's estimate, so its alternatives are tried
-	design    bool   // the value is part of a protocol's design; see Run.IsDesignChoice
+	design    bool   // the value is part of a protocol's design; see Design.IsAlteredBy
 	enabledBy Change // accompanies an alternative in a run that does not otherwise use the setting
 	commaFree bool   // a single KindText value never contains a comma, so commas separate values
 	byClass   bool   // a KindText value contains commas only between terms CLASS=VALUE, so other commas separate values

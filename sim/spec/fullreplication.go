@@ -5,15 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/names"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
 	"interleave/internal/kernel/fault"
-	"interleave/txnproto/commit"
 	"interleave/workloads/pgbench"
 )
 
@@ -50,7 +47,7 @@ func orderingZoneField() Field {
 		return nil
 	}
 	f.alternatives = func(f *Field, r *Run) []Alternative {
-		l, err := r.Zones()
+		l, err := r.Geography().Zones()
 		if err != nil || len(l.Names) < 2 {
 			return nil
 		}
@@ -59,44 +56,13 @@ func orderingZoneField() Field {
 	return f
 }
 
-// FullyReplicated reports whether every zone has a copy of all rows.
-func (r *Run) FullyReplicated() bool {
-	return (r.FullReplication == copiesAsync || r.FullReplication == copiesSync) && r.supportsCopies()
-}
-
-// LogsWithinZones reports whether the run is fully replicated, with all replicas of a log in one zone.
-func (r *Run) LogsWithinZones() bool { return r.FullReplication == copiesAsync && r.FullyReplicated() }
-
-// Geography returns the layout of a fully replicated run, and nil for any other.
-func (r *Run) Geography() (*commit.Geography, error) {
-	if !r.FullyReplicated() {
-		return nil, nil
-	}
-	l, err := r.Zones()
-	if err != nil {
-		return nil, err
-	}
-	g := &commit.Geography{Regions: len(l.Names), Partitions: r.Shards / len(l.Names)}
-	name := cmp.Or(r.OrderingZone, centralZone)
-	switch at := slices.Index(l.Names, name); {
-	case at >= 0:
-		g.Ordering = commit.Region(at)
-	case name == centralZone:
-		g.Ordering = commit.Region(r.PrimaryZones()[0])
-	case name != firstZone:
-		return nil, conflictf([]string{"ordering-zone", "network"}, "the network has no zone %q%s: want one of %s",
-			name, names.Suggestion(name, l.Names), strings.Join(l.Names, ", "))
-	}
-	return g, nil
-}
-
 // checkFullReplication rejects what a fully replicated cluster cannot do.
 func (c *compatibility) checkFullReplication() error {
 	r := c.run
 	switch {
-	case !r.FullyReplicated() && c.protocol.New == nil:
+	case !r.Geography().FullyReplicated() && c.protocol.New == nil:
 		return c.incompatible(fullReplicationName, "protocol", "needs a copy of all rows in every zone", copiesAsync+" or "+copiesSync)
-	case !r.FullyReplicated():
+	case !r.Geography().FullyReplicated():
 		return nil
 	case r.Logic != "node":
 		return c.incompatible("logic", "protocol", "executes stored procedures in every zone under full replication", "node")
@@ -121,9 +87,9 @@ func (c *compatibility) checkFullReplication() error {
 // checkSynchronousLogs rejects sync if a log could be durable within one zone.
 func (c *compatibility) checkSynchronousLogs() error {
 	r := c.run
-	l, err := r.Zones()
-	n := r.CopiesOfShard()
-	if err != nil || r.LogsWithinZones() || len(l.Names) == 1 || n > r.Machines {
+	l, err := r.Geography().Zones()
+	n := r.Geography().ReplicasOfShard()
+	if err != nil || r.Geography().LogsWithinZones() || len(l.Names) == 1 || n > r.Machines {
 		return nil
 	}
 	if r.Replication == "none" {
@@ -144,7 +110,7 @@ func (c *compatibility) checkSynchronousLogs() error {
 // checkGeography checks that every zone can have a copy of all rows.
 func (c *compatibility) checkGeography() error {
 	r := c.run
-	switch g, _ := r.Geography(); { // checkOrderingZone reports an error
+	switch g, _ := r.Geography().Copies(); { // checkOrderingZone reports an error
 	case g == nil:
 		return nil
 	case r.Machines < g.Regions:
@@ -162,6 +128,6 @@ func (c *compatibility) checkGeography() error {
 }
 
 func (v *validator) checkOrderingZone() error {
-	_, err := v.run.Geography()
+	_, err := v.run.Geography().Copies()
 	return err
 }

@@ -79,9 +79,9 @@ func (f *Field) awaitsLoad(r *Run) bool {
 	case maxOpenName:
 		return r.AddsClients() && f.get(r) == strconv.Itoa(openLimitFor(r.Clients))
 	case extendWarmup:
-		return r.Peak && r.ExtendsWarmup() && f.get(r) == f.defaultIn(r)
+		return r.Peak && r.Length().ExtendsWarmup() && f.get(r) == f.defaultIn(r)
 	case extendRequests:
-		return r.Peak && r.ExtendsRequests() && f.get(r) == f.defaultIn(r)
+		return r.Peak && r.Length().ExtendsRequests() && f.get(r) == f.defaultIn(r)
 	default:
 		return false
 	}

@@ -191,7 +191,7 @@ func TestHelpNamesTheDefaultsOfProtocols(t *testing.T) {
 				continue
 			}
 			want := p.Name
-			if r.fixes(f.Name) {
+			if isFixed(&r, f.Name) {
 				want = "fix it"
 			} else if slices.Contains(machinery, f.Name) {
 				want = "compared with"

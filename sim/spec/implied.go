@@ -63,7 +63,7 @@ func (d defaults) implies() bool { return semver.Compare(d.given.version(), "0.1
 
 // coverHotSet lengthens a run of default length until its hot set moves. A sweep chooses the distribution after the length.
 func (d defaults) coverHotSet(r *Run) {
-	if r.requestsToMoveHotSet() > r.Requests && r.Duration == 0 && !d.given.has("requests") && d.implies() {
+	if r.Traffic().requestsToMoveHotSet() > r.Requests && r.Duration == 0 && !d.given.has("requests") && d.implies() {
 		d.setAgain("requests", r)
 	}
 }
@@ -104,12 +104,12 @@ func (d defaults) asksForEffect(use *paramUse, given assignment) bool {
 
 // chooseBackoffMax sets the default limit of the backoff. That needs the network, which a sweep chooses later.
 func (d defaults) chooseBackoffMax(r *Run) {
-	if d.given.has(backoffMaxName) || r.impliedDefault(backoffMaxName) == "" {
+	if d.given.has(backoffMaxName) || impliedDefault(r, backoffMaxName) == "" {
 		return
 	}
 	d.setAgain(backoffMaxName, r)
 	switch {
-	case r.Backoff <= baseBackoffMax || !r.retryReads("backoff"):
+	case r.Backoff <= baseBackoffMax || !retryReads(r, "backoff"):
 	case d.given["retry"].source > d.given["backoff"].source:
 		// A flag has replaced the retry policy of a file, whose backoff is for another policy. The conflict drops it.
 		r.BackoffMax = baseBackoffMax
@@ -119,10 +119,10 @@ func (d defaults) chooseBackoffMax(r *Run) {
 }
 
 // impliedDefault returns the default of a setting in r, or "" if it is that of the table.
-func (r *Run) impliedDefault(setting string) string {
+func impliedDefault(r *Run, setting string) string {
 	switch setting {
 	case backoffMaxName:
-		if limit := r.suitableBackoffMax(); limit > baseBackoffMax {
+		if limit := suitableBackoffMax(r); limit > baseBackoffMax {
 			return units.Duration(limit)
 		}
 	case maxOpenName:
@@ -147,12 +147,12 @@ var baseBackoffMax, _ = time.ParseDuration(settingtable.Default(backoffMaxName))
 
 // suitableBackoffMax returns a limit that lets the backoff grow, and lets it outlast a transaction on a slow network.
 // Retries that come sooner meet the same conflict again, and under timestamp ordering they can abort each other forever.
-func (r *Run) suitableBackoffMax() (limit time.Duration) {
+func suitableBackoffMax(r *Run) (limit time.Duration) {
 	const growth, tripsPerTransaction = 10, 10
-	if !r.retryReads(backoffMaxName) {
+	if !retryReads(r, backoffMaxName) {
 		return 0
 	}
-	if r.retryReads("backoff") {
+	if retryReads(r, "backoff") {
 		limit = growth * min(r.Backoff, rng.LongestParam)
 	}
 	if r.Network != settingtable.Default(networkName) { // spares most runs the topology
@@ -165,5 +165,5 @@ func (r *Run) suitableBackoffMax() (limit time.Duration) {
 
 // hasImplied returns the test of a formerDefault for the runs in which a setting now has an implied default.
 func hasImplied(setting string) func(assignments, *Run) bool {
-	return func(_ assignments, r *Run) bool { return r.impliedDefault(setting) != "" }
+	return func(_ assignments, r *Run) bool { return impliedDefault(r, setting) != "" }
 }

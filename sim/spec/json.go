@@ -82,7 +82,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 	for _, row := range settingtable.Retired {
 		delete(raw, row.Name)
 	}
-	r.migrateCalvinCommit()
+	migrateCalvinCommit(r)
 	if len(raw) > 0 {
 		return fmt.Errorf("spec: unknown field %q", sortedKeys(raw)[0])
 	}

@@ -5,22 +5,8 @@ import (
 	"slices"
 
 	"interleave/internal/kernel/fault"
-	"interleave/txnproto"
 	"interleave/txnproto/engine/execmode"
 )
-
-// Leaderless reports whether the run's protocol replaces Raft; see txnproto.Protocol.Leaderless.
-func (r *Run) Leaderless() bool {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	return ok && p.Leaderless
-}
-
-// RunsRaft reports whether hashicorp/raft, or its exact model, replicates the run's logs.
-func (r *Run) RunsRaft() bool { return r.usesRaft() && !r.Leaderless() }
-
-// RunsAtNodes reports whether a client hands each request to one node. Under a leaderless protocol, it sends a stored
-// procedure to all replicas by itself.
-func (r *Run) RunsAtNodes() bool { return r.Logic == "node" && !r.Leaderless() }
 
 // checkLeaderless rejects what needs a log or a recovery protocol.
 func (c *compatibility) checkLeaderless() error {
@@ -29,7 +15,7 @@ func (c *compatibility) checkLeaderless() error {
 		return nil
 	}
 	plan, _ := fault.Parse(cmp.Or(r.Fault, fault.None)) // Validate reports an error
-	crashes, _ := r.crashPlan()
+	crashes, _ := r.Faults().crashes()
 	const noRecovery = "has no recovery protocol, like its authors' implementation, so "
 	const instead = "a crash without a duration, or a partition"
 	restarts := func(f fault.Fault) bool { return f.Kind.StopsNodes() && f.Duration > 0 }

@@ -19,6 +19,37 @@ const (
 	libraryRPCsInFlight = 2
 )
 
+// Log describes how the logs of a run's shards are written and replicated, with all defaults applied.
+type Log struct {
+	// RunsRaft is set if hashicorp/raft, or its exact model, replicates the logs.
+	RunsRaft bool
+	// ElectsLeaders is set if the run begins with elections. Otherwise its leaders are in place from the start.
+	ElectsLeaders bool
+	// SyncsInParallel is set if a leader replicates an entry while it writes it to its own log.
+	SyncsInParallel bool
+	// BlocksInWrites is set if a replica does nothing else for its log while it syncs. A single copy without
+	// replication never blocks.
+	BlocksInWrites bool
+	// MaxRPCsInFlight is the limit of unacknowledged AppendEntries requests to a follower, or 0 if there is none.
+	MaxRPCsInFlight int
+}
+
+// Log returns how the run's logs are written and replicated.
+func (r *Run) Log() Log {
+	l := Log{
+		RunsRaft:        usesRaft(r) && !r.Design().Leaderless(),
+		ElectsLeaders:   usesRaft(r) || r.Replication == "quorum" && r.InitialLeaders != leadersPreset,
+		SyncsInParallel: r.LeaderSync == syncParallel,
+		BlocksInWrites:  r.LogWrites == writesBlocking && isReplicated(r),
+	}
+	if r.RPCsInFlight != Unset {
+		l.MaxRPCsInFlight = r.RPCsInFlight
+	} else if l.BlocksInWrites {
+		l.MaxRPCsInFlight = libraryRPCsInFlight
+	}
+	return l
+}
+
 func logWritesField() Field {
 	return choiceField(Field{
 		Name: logWritesName, Group: groupCluster, alternatives: usualValues,
@@ -53,9 +84,9 @@ func rpcsInFlightField() Field {
 // otherRPCsInFlight gives no pipeline, the library's default and an unlimited one.
 func otherRPCsInFlight(f *Field, r *Run) (all []Alternative) {
 	for _, n := range []int{1, libraryRPCsInFlight, 0} {
-		if n != r.MaxRPCsInFlight() {
+		if n != r.Log().MaxRPCsInFlight {
 			a := f.alternative(r, strconv.Itoa(n))
-			a.From = strconv.Itoa(r.MaxRPCsInFlight())
+			a.From = strconv.Itoa(r.Log().MaxRPCsInFlight)
 			all = append(all, a)
 		}
 	}
@@ -106,20 +137,4 @@ func diskSyncField() Field {
 		Choices: oneOf(syncSerial, syncParallel),
 		Help:    "when a log disk starts a write's sync: serial (after the one in progress, together with all waiting writes) or parallel (at once)",
 	}, func(r *Run) *string { return &r.DiskSync })
-}
-
-// BlocksInLogWrites reports whether a replica does nothing else for its log while it syncs. A single copy without
-// replication never blocks.
-func (r *Run) BlocksInLogWrites() bool { return r.LogWrites == writesBlocking && r.isReplicated() }
-
-// MaxRPCsInFlight returns the limit of unacknowledged AppendEntries requests to a follower, or 0 if there is none.
-func (r *Run) MaxRPCsInFlight() int {
-	switch {
-	case r.RPCsInFlight != Unset:
-		return r.RPCsInFlight
-	case r.BlocksInLogWrites():
-		return libraryRPCsInFlight
-	default:
-		return 0
-	}
 }

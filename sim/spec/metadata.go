@@ -83,7 +83,7 @@ func (s *Spec) needsTimeSeries() bool {
 		return false // No run has faults by default, and expanding a large sweep is slow.
 	}
 	runs, _ := s.Expand() // an invalid spec has no figures
-	return slices.ContainsFunc(runs, func(r Run) bool { return r.changesOverTime() || r.HasFaults() })
+	return slices.ContainsFunc(runs, func(r Run) bool { return changesOverTime(&r) || r.Faults().Any() })
 }
 
 const togetherName = "together"

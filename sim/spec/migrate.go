@@ -240,7 +240,7 @@ func (s *Spec) dropIgnoredPageWrites() {
 	}
 	var forcing, ignoring []string
 	for _, r := range s.sweptRuns() {
-		if r.cannotForcePages() != "" {
+		if r.Design().cannotForcePages() != "" {
 			ignoring = append(ignoring, r.Protocol)
 		} else if r.PageWrites == "commit" { // value: as above
 			forcing = append(forcing, r.Protocol)
@@ -366,7 +366,7 @@ func (s *Spec) moveCalvinCommit() {
 }
 
 // migrateCalvinCommit replaces calvinCommit in a stored run by the setting commit.
-func (r *Run) migrateCalvinCommit() {
+func migrateCalvinCommit(r *Run) {
 	if name := r.Param[calvinCommit]; name != "" && name != commit.Default && registry.Is(registry.Protocol, r.Protocol, "calvin") {
 		r.Commit = name
 	}

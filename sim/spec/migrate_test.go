@@ -144,8 +144,8 @@ func TestStoredSpecsKeepTheirExperiments(t *testing.T) {
 
 func TestAVersionDoesNotChooseItsLocalLatency(t *testing.T) {
 	for settings, want := range map[string]bool{"version=0.6.0": false, "version=0.6.0 local-latency=1us": true, "local-latency=1us": true} {
-		if r := firstRun(t, New(), settings); !r.Changes(localLatencyName) || r.Chooses(localLatencyName) != want {
-			t.Errorf("%s: changed %t and chosen %t, want true and %t", settings, r.Changes(localLatencyName), r.Chooses(localLatencyName), want)
+		if r := firstRun(t, New(), settings); !r.Changes(localLatencyName) || Chooses(&r, localLatencyName) != want {
+			t.Errorf("%s: changed %t and chosen %t, want true and %t", settings, r.Changes(localLatencyName), Chooses(&r, localLatencyName), want)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,7 +15,6 @@ import (
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/internal/kernel/netsim"
 	"interleave/internal/kernel/rng"
 )
 
@@ -81,31 +79,6 @@ func localLatencyField() Field {
 		Name: localLatencyName, Group: groupCluster, alternatives: usualOr("10µs"),
 		help: message.Sprintf("latency of a message within a node, as from a stored procedure to a local shard; if %v is given as a duration and is shorter, that applies instead", message.Setting(networkName)),
 	}, func(r *Run) *time.Duration { return &r.LocalLatency })
-}
-
-// hasZones reports whether the run's network has at least n zones, where n is above 1. It is evaluated whenever a run
-// is printed, so it does not parse a matrix.
-func (r *Run) hasZones(n int) bool {
-	if zones.IsMatrix(r.Network) {
-		return zones.Count(r.Network) >= n
-	}
-	return slices.ContainsFunc(netsim.Presets(), func(p netsim.PresetInfo) bool { return p.Name == r.Network && len(p.Zones) >= n })
-}
-
-// Topology returns the sites of the run's network and the latencies between them, including RegionDelay and
-// LocalLatency, and how it recovers from a loss. It does not apply Loss or Bandwidth.
-func (r *Run) Topology() (netsim.Config, error) {
-	net, err := netsim.DelayedPreset(r.Network, r.Machines, r.RegionDelay)
-	net.Loopback = rng.Constant(r.LocalLatency)
-	// A single latency describes all messages, so one that stays within its node is no slower.
-	if r.LocalLatency > 0 {
-		if latency, err := rng.ParseDist(r.Network); err == nil && latency.Mean() < r.LocalLatency {
-			net.Loopback = latency
-		}
-	}
-	net.RetransmitTimeout = cmp.Or(r.RetransmitTimeout, net.RetransmitTimeout)
-	net.FastRetransmit = r.Loss > 0 && r.LossRecovery != recoveryTimeout
-	return net, err
 }
 
 // embedMatrices replaces each file name in a value of the setting network by the matrix in that file.

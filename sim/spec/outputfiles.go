@@ -16,7 +16,7 @@ func separateOutputFiles(runs []Run) {
 	}
 	for i := range runs {
 		r := &runs[i]
-		name := fmt.Sprintf("%02d-%s", i+1, r.Slug())
+		name := fmt.Sprintf("%02d-%s", i+1, Slug(r))
 		if r.DataDir != "" {
 			r.DataDir = filepath.Join(r.DataDir, name)
 		}
@@ -30,7 +30,7 @@ func separateOutputFiles(runs []Run) {
 	}
 }
 
-// CheckFiles calls Run.CheckFiles for each run. The runs of a sweep write separate history files, next to the
+// CheckFiles calls CheckOutputFiles for each run. The runs of a sweep write separate history files, next to the
 // path that the setting history names. An existing file at that path is also an error, because it could be
 // mistaken for the output of the sweep.
 func (s *Spec) CheckFiles(runs []Run) error {
@@ -44,7 +44,7 @@ func (s *Spec) CheckFiles(runs []Run) error {
 		}
 	}
 	for i := range runs {
-		if err := runs[i].CheckFiles(); err != nil {
+		if err := CheckOutputFiles(&runs[i]); err != nil {
 			return err
 		}
 	}
@@ -63,10 +63,10 @@ func checkHistoryPath(name string) error {
 	return nil
 }
 
-// CheckFiles checks that the run's output files can be written. It creates the data directory, and
+// CheckOutputFiles checks that the run's output files can be written. It creates the data directory, and
 // creates and removes a temporary file in each location. It returns an error, and changes nothing
 // there, if the data directory has the files of another run or the history path is not a regular file.
-func (r *Run) CheckFiles() error {
+func CheckOutputFiles(r *Run) error {
 	if r.DataDir != "" {
 		if err := os.MkdirAll(r.DataDir, 0o755); err != nil {
 			return fmt.Errorf("data-dir: %s cannot be created: %w", r.DataDir, withoutPath(err))

@@ -68,11 +68,11 @@ func TestFilesAreTriedBeforehand(t *testing.T) {
 		t.Fatal(err)
 	}
 	good := Run{DataDir: filepath.Join(dir, "new", "dir"), History: filepath.Join(dir, "h")}
-	if err := good.CheckFiles(); err != nil {
+	if err := CheckOutputFiles(&good); err != nil {
 		t.Error(err)
 	}
 	bad := Run{DataDir: filepath.Join(file, "x")}
-	if err := bad.CheckFiles(); err == nil || !strings.HasPrefix(err.Error(), "data-dir: "+bad.DataDir) {
+	if err := CheckOutputFiles(&bad); err == nil || !strings.HasPrefix(err.Error(), "data-dir: "+bad.DataDir) {
 		t.Errorf("a directory below a file: %v", err)
 	}
 	used := filepath.Join(dir, "used")
@@ -80,21 +80,21 @@ func TestFilesAreTriedBeforehand(t *testing.T) {
 		t.Fatal(err)
 	}
 	bad = Run{DataDir: used}
-	if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "contains s1-n1.db from another run") {
+	if err := CheckOutputFiles(&bad); err == nil || !strings.Contains(err.Error(), "contains s1-n1.db from another run") {
 		t.Errorf("a directory with another run's files: %v", err)
 	}
 	for _, name := range []string{dir, os.DevNull} {
 		bad = Run{History: name}
-		if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "is not a regular file") {
+		if err := CheckOutputFiles(&bad); err == nil || !strings.Contains(err.Error(), "is not a regular file") {
 			t.Errorf("history %s: %v", name, err)
 		}
 	}
 	over := Run{History: file}
-	if err := over.CheckFiles(); err != nil {
+	if err := CheckOutputFiles(&over); err != nil {
 		t.Errorf("a file that is there: %v", err)
 	}
 	bad = Run{History: filepath.Join(dir, "nowhere", "h")}
-	if err := bad.CheckFiles(); err == nil || !strings.HasPrefix(err.Error(), "history: ") {
+	if err := CheckOutputFiles(&bad); err == nil || !strings.HasPrefix(err.Error(), "history: ") {
 		t.Errorf("a file in no directory: %v", err)
 	}
 }

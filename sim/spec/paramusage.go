@@ -69,7 +69,7 @@ func (a assignments) paramUses(r *Run) (all []paramUse) {
 			if use.key = o.keyIn(a, use.Name); !a.has(use.key) {
 				continue
 			}
-			if param.IsConditional(use.Param) && !r.metInPhase(owner, use.Param) {
+			if param.IsConditional(use.Param) && !metInPhase(r, owner, use.Param) {
 				use.unmet = param.Unmet(use.Param, o.context())
 			}
 			all = append(all, use)

@@ -97,14 +97,14 @@ func AtPeak(r *Run, found *result.Peak) Run {
 
 // rescaleLength gives changed the default minimums of its warm-up and window, except those that were given for r.
 func rescaleLength(r, changed *Run) {
-	automatic := map[string]bool{extendWarmup: r.ExtendsWarmup(), extendRequests: r.ExtendsRequests()}
+	automatic := map[string]bool{extendWarmup: r.Length().ExtendsWarmup(), extendRequests: r.Length().ExtendsRequests()}
 	for _, name := range []string{extendWarmup, extendRequests} {
 		f, _ := fieldNamed(name)
 		if isDefault := f.get(r) == f.minimumAtPeak(r) && !r.origin.gives(name); automatic[name] && isDefault {
 			_ = f.set(changed, f.minimumAtPeak(changed)) // a default is valid
 		}
 	}
-	changed.extend(r.ExtendsWarmup(), r.ExtendsRequests())
+	setExtension(changed, r.Length().ExtendsWarmup(), r.Length().ExtendsRequests())
 }
 
 // minimumAtPeak returns the default of warmup or requests in a run that asks for its peak, or is at it.
@@ -113,7 +113,7 @@ func (f *Field) minimumAtPeak(r *Run) string {
 		return f.defaultIn(r)
 	}
 	least := peakload.Requests
-	if r.PoolsSeeds() {
+	if r.Length().PoolsSeeds() {
 		least /= PooledSeeds
 	}
 	usual, _ := strconv.Atoi(f.defaultIn(r))
@@ -129,7 +129,7 @@ func (v *validator) checkPeak() error {
 	case r.Rate > 0:
 		return conflictf([]string{"clients", "rate"}, "peak cannot be used with rate %v, which fixes the throughput: want rate 0%v",
 			r.Rate, message.Either(message.Sprintf(", or %v to find the highest rate", message.Option("until")), nil))
-	case r.HasFaults():
+	case r.Faults().Any():
 		return conflictf([]string{"clients", "fault", "crash"}, "peak cannot be used with faults, under which throughput is not steady: want a number, such as the peak without faults")
 	case r.PerClient > 0:
 		return conflictf([]string{"clients", "per-client"}, "peak cannot be used with per-client %d, which ends the load before throughput is steady: want per-client 0", r.PerClient)
@@ -161,21 +161,21 @@ func checkConditionMetric(r *Run, m metric.Metric) error {
 
 // CheckMetricScope rejects a metric of a transaction class, a zone or a finite workload that the run does not report.
 func CheckMetricScope(r *Run, m metric.Metric) error {
-	if m.Name == metric.Makespan && (r.FiniteRequests() == 0 || r.Warmup > 0) {
+	if m.Name == metric.Makespan && (r.Length().FiniteRequests() == 0 || r.Warmup > 0) {
 		return message.Errorf("%s needs a finite workload: want %v and no warm-up", m, message.Setting("per-client"))
 	}
 	if m.Name == metric.Missed && r.Deadline == "" {
 		return message.Errorf("%s is measured only with a deadline: want %v", m, message.Setting(deadlineName))
 	}
 	if m.NeedsZones() {
-		return m.CheckZones(r.ReportedZones())
+		return m.CheckZones(r.Geography().ReportedZones())
 	}
 	if m.OfPhase() {
 		return m.CheckPhases(r.Timetable().Measured(r.Warmup))
 	}
-	w, err := r.NewWorkload()
+	w, err := r.Traffic().NewWorkload()
 	if err != nil {
 		return nil // Validate reports it
 	}
-	return m.CheckClass(slices.Concat(w.Classes(), r.ReportedLocalities()))
+	return m.CheckClass(slices.Concat(w.Classes(), r.Geography().ReportedLocalities()))
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,14 +24,14 @@ type period = phases.Period[Run]
 func (r *Run) HasPhases() bool { return r.phases.list != nil }
 
 // changesOverTime reports whether the run has several phases, and is thus not meant to reach a steady state.
-func (r *Run) changesOverTime() bool { return len(r.phases.list) > 1 }
+func changesOverTime(r *Run) bool { return len(r.phases.list) > 1 }
 
 // Timetable returns the phases of the run, each with its settings.
 func (r *Run) Timetable() phases.Timetable[Run] {
-	return phases.Timetable[Run]{Periods: r.periods(), Start: r.atStart()}
+	return phases.Timetable[Run]{Periods: periodsOf(r), Start: atStart(r)}
 }
 
-func (r *Run) periods() []period {
+func periodsOf(r *Run) []period {
 	var all []period
 	var from time.Duration
 	for _, p := range r.phases.list {
@@ -78,7 +77,7 @@ func (p *phase) applyTo(resolved *period) {
 }
 
 // atStart returns Timetable.Start.
-func (r *Run) atStart() Run {
+func atStart(r *Run) Run {
 	if !r.HasPhases() {
 		return *r
 	}
@@ -89,39 +88,6 @@ func (r *Run) atStart() Run {
 		first.Run.Clients = max(first.Run.Clients, cmp.Or(clients, r.Clients))
 	}
 	return first.Run
-}
-
-// NewWorkloads creates the workloads of all phases.
-func (r *Run) NewWorkloads() (*phases.Set, error) {
-	start := r.atStart()
-	start.WorkloadParam = r.WorkloadParam
-	own, err := start.newWorkload()
-	if err != nil || !r.HasPhases() {
-		return phases.Steady(own), err
-	}
-	set, instances := &phases.Set{}, map[string]int{}
-	for i, p := range r.periods() {
-		given, key := &r.phases.list[i], fmt.Sprint(p.Run.WorkloadParam) // fmt sorts the keys
-		if _, known := instances[key]; !known {
-			instances[key] = len(set.Instances)
-			w := own
-			if !maps.Equal(p.Run.WorkloadParam, r.WorkloadParam) {
-				p.Run.Clients = start.Clients
-				if w, err = p.Run.newWorkload(); err != nil {
-					return nil, given.errorf("%v", message.Of(err))
-				}
-				err = phases.CheckData(own, w)
-			}
-			if err = cmp.Or(err, set.AddInstance(w)); err != nil {
-				return nil, given.errorf("%s cannot be set, because %v: want settings that change only the requests", formatPhaseSettings(given.workloadSettings()), err)
-			}
-		}
-		if err := set.AddPhase(instances[key], p.Weights); err != nil {
-			return nil, given.errorf("%v", err)
-		}
-	}
-	set.Join()
-	return set, nil
 }
 
 // workloadSettings returns the settings of p that are parameters of the workload.
@@ -144,16 +110,16 @@ func (l *phaseList) duration() (sum time.Duration) {
 }
 
 // phaseDefault returns the default that the phases of a partially built run imply for a setting, or "".
-func (r *Run) phaseDefault(setting string) string {
+func phaseDefault(r *Run, setting string) string {
 	l := &r.phases
 	switch {
 	case l.list == nil:
 	case setting == "duration":
 		return units.Duration(l.duration())
-	case setting == "warmup" && r.changesOverTime(): // It leaves most of the first phase to be measured.
+	case setting == "warmup" && changesOverTime(r): // It leaves most of the first phase to be measured.
 		return units.Duration(min(max(baseWarmup, scaledWarmup(r.Clients, r.Rate, 0)), l.list[0].duration/4))
 	case setting == "clients" && l.all(setting):
-		return strconv.Itoa(r.atStart().Clients)
+		return strconv.Itoa(atStart(r).Clients)
 	case (setting == "rate" || setting == "distribution") && l.all(setting):
 		return l.list[0].get(setting)
 	case setting == "distribution" && slices.ContainsFunc(l.list, func(p phase) bool { return p.get("theta") != "" && p.get(setting) == "" }):
@@ -173,9 +139,9 @@ func (a assignments) checkPhaseLength() error {
 		return nil
 	}
 	for _, name := range []string{"duration", "requests", "precision", "per-client"} {
-		if v := a.get(name); a.has(name) && v != "0" && v != r.phaseDefault(name) {
+		if v := a.get(name); a.has(name) && v != "0" && v != phaseDefault(&r, name) {
 			return conflictf([]string{name, phasesName}, "%s cannot be given with %v, which make the run last %s: leave it out",
-				a.brief(name), message.Setting(phasesName), r.phaseDefault("duration"))
+				a.brief(name), message.Setting(phasesName), phaseDefault(&r, "duration"))
 		}
 	}
 	return nil
@@ -192,15 +158,15 @@ func (v *validator) checkPhases() error {
 	case info.Clients > 0 || info.Requests > 0 || r.PerClient > 0:
 		return inapplicablef(phasesName, "workload", "workload %s has a fixed set of requests, which no phase can change: want another workload", r.Workload)
 	}
-	for i, p := range r.periods() {
+	for i, p := range periodsOf(r) {
 		given := &r.phases.list[i]
 		err := cmp.Or(checkPhaseLoad(r, &p), checkPhaseParams(r, &p.Run, given.workloadSettings()))
 		if err != nil {
 			return conflictOf([]string{phasesName}, given.errorf("%w", err))
 		}
 	}
-	start := r.atStart()
-	return start.CheckClockRange()
+	start := atStart(r)
+	return CheckClockRange(&start)
 }
 
 func checkPhaseLoad(r *Run, p *period) error {
@@ -217,7 +183,7 @@ func checkPhaseLoad(r *Run, p *period) error {
 		return message.Errorf("clients cannot change with %v, which may hold the requests of a client that stops: want the run's %d", message.Setting("retry-buffer"), r.Clients)
 	case r.DedicatedClients && !open && (in.Clients != r.Clients || p.Weights != nil || gives("classes") || gives("transactions") || gives("audit")):
 		return message.Errorf("the clients and the weights cannot change with %v, which divides the clients once: want one of the two", message.Setting(dedicatedName))
-	case in.hasHomes() != r.hasHomes() || !slices.Equal(in.ReportedLocalities(), r.ReportedLocalities()):
+	case in.Geography().hasHomes() != r.Geography().hasHomes() || !slices.Equal(in.Geography().ReportedLocalities(), r.Geography().ReportedLocalities()):
 		return errors.New("it would give the rows home regions: want multi-home or foreign-home for the whole run too")
 	default:
 		return nil
@@ -233,7 +199,7 @@ func checkPhaseParams(r, in *Run, given []Change) error {
 			return fmt.Errorf("%s cannot change, because the SQL is loaded once: want weight.SCRIPT, %s", c.Setting, strings.Join(loadOfPhase, ", "))
 		case !hasParam(declared, c.Setting):
 			return fmt.Errorf("workload %s has no parameter %s: want one of %s", r.Workload, c.Setting, paramNames(declared))
-		case !in.workload().uses(c.Setting):
+		case !in.Traffic().uses(c.Setting):
 			return message.Errorf("%s has no effect with %v: want one of %s",
 				c.Setting, message.Name("distribution", in.Get("distribution")), strings.Join(distributionsWith[c.Setting], ", "))
 		}
@@ -243,7 +209,7 @@ func checkPhaseParams(r, in *Run, given []Change) error {
 
 // checkPhaseInserts rejects a workload of another module whose new rows would have the same keys in each phase.
 func checkPhaseInserts(r *Run) error {
-	set, err := r.NewWorkloads() // The check changes their state.
+	set, err := r.Traffic().NewWorkloads() // The check changes their state.
 	if err != nil {
 		return err
 	}
@@ -269,7 +235,7 @@ func (u usage) phaseNotes() (texts []string) {
 		}
 	}
 	noted := map[string]bool{}
-	for i, p := range r.periods() {
+	for i, p := range periodsOf(r) {
 		owner := paramOwnersOf(&p.Run)[0]
 		for _, c := range r.phases.list[i].settings {
 			d := param.Find(owner.declared, c.Setting)
@@ -286,6 +252,6 @@ func (u usage) phaseNotes() (texts []string) {
 }
 
 // metInPhase reports whether a phase of r meets the conditions of a parameter. owner is its index in paramOwnersOf.
-func (r *Run) metInPhase(owner int, d *txnproto.Param) bool {
-	return slices.ContainsFunc(r.periods(), func(p period) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
+func metInPhase(r *Run, owner int, d *txnproto.Param) bool {
+	return slices.ContainsFunc(periodsOf(r), func(p period) bool { return param.Unmet(d, paramOwnersOf(&p.Run)[owner].context()) == nil })
 }

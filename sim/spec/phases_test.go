@@ -70,7 +70,7 @@ func TestPhaseHasTheRunsOtherSettings(t *testing.T) {
 			t.Errorf("%s: %v", c.settings, err)
 			continue
 		}
-		p := runs[0].periods()
+		p := periodsOf(&runs[0])
 		if first, second := p[0].Run.Get(c.setting), p[1].Run.Get(c.setting); first != c.first || second != c.second {
 			t.Errorf("%s: %s is %q and %q", c.settings, c.setting, first, second)
 		}

@@ -32,7 +32,7 @@ func retryField() Field {
 	return Field{
 		Name: "retry", Group: groupRetry, Kind: KindChoice, Choices: choices, alternatives: usualValues,
 		help: message.Sprintf("retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to %v)", message.Setting("backoff-max")),
-		get:  (*Run).retryName,
+		get:  retryName,
 		set: func(r *Run, name string) error {
 			switch builtin := slices.Index(client.RetryPolicyNames, name); {
 			case builtin >= 0:
@@ -52,7 +52,7 @@ func admissionOrderField() Field {
 		Name: admissionOrderName, Group: groupClients, Choices: policyNames(policy.ForAdmission), load: true,
 		help: message.Sprintf("admission policy, which chooses among the requests that wait for %v or for a client of an open loop: fifo, lifo or priority, the default with %v", message.Setting("mpl"), message.Setting("priority")),
 	}, func(r *Run) *string { return &r.AdmissionOrder })
-	f.get = (*Run).admissionName
+	f.get = admissionName
 	return f
 }
 
@@ -72,27 +72,27 @@ func attemptTimeoutField() Field {
 	}, func(r *Run) *time.Duration { return &r.AttemptTimeout })
 }
 
-func (r *Run) retryName() string {
+func retryName(r *Run) string {
 	if r.Retry == client.RetryRegistered {
 		return r.RetryName
 	}
 	return client.RetryPolicyNames[r.Retry]
 }
 
-func (r *Run) admissionName() string {
+func admissionName(r *Run) string {
 	return cmp.Or(r.AdmissionOrder, "fifo") // value: a Run from before this field admits in order
 }
 
 // retryReads reports whether the retry policy uses one of the settings of the backoff.
-func (r *Run) retryReads(setting string) bool {
-	p := policy.Named(policy.ForRetry, r.retryName())
+func retryReads(r *Run, setting string) bool {
+	p := policy.Named(policy.ForRetry, retryName(r))
 	return p != nil && slices.Contains(p.Settings, setting)
 }
 
 // Policies returns the selected policies.
 func (r *Run) Policies() policies.Selection {
 	return policies.Selection{
-		Protocol: r.Protocol, Retry: r.retryName(), Admission: r.admissionName(), Params: r.Param, FreshKeys: r.FreshKeys,
+		Protocol: r.Protocol, Retry: retryName(r), Admission: admissionName(r), Params: r.Param, FreshKeys: r.FreshKeys,
 		Backoff: policy.Backoff{Base: r.Backoff, Max: r.BackoffMax, Factor: cmp.Or(r.BackoffFactor, 2), Jitter: r.Jitter},
 	}
 }

@@ -143,7 +143,7 @@ func (p printer) paramDefaults(f *Field) map[string][]string {
 			continue
 		}
 		for _, d := range workloadParams(r.Workload) {
-			if r.workload().uses(d.Name) && (r.WorkloadParam[d.Name] == "" || !shorthands[d.Name] && !p.given.has(f.Name+"."+d.Name)) {
+			if r.Traffic().uses(d.Name) && (r.WorkloadParam[d.Name] == "" || !shorthands[d.Name] && !p.given.has(f.Name+"."+d.Name)) {
 				add(d.Name, cmp.Or(r.WorkloadParam[d.Name], d.Default))
 			}
 		}

@@ -45,14 +45,14 @@ func (t priorityTable) Priority(c txnproto.ClassID) txnproto.Priority { return t
 // Priorities returns the priorities of w's classes: those that the workload declares, overridden by the setting
 // priority. If the setting is "none", the workload's priorities are ignored. It returns nil if all priorities
 // are 0.
-func (r *Run) Priorities(w txnproto.Workload) (txnproto.Prioritized, error) {
-	given, err := parsePriorities(r.Priority)
+func (t Traffic) Priorities(w txnproto.Workload) (txnproto.Prioritized, error) {
+	given, err := parsePriorities(t.run.Priority)
 	if err != nil {
 		return nil, err
 	}
 	classes := w.Classes()
 	table := make(priorityTable, len(classes))
-	if own, ok := w.(txnproto.Prioritized); ok && r.Priority != noPriorities {
+	if own, ok := w.(txnproto.Prioritized); ok && t.run.Priority != noPriorities {
 		for c := range table {
 			table[c] = own.Priority(txnproto.ClassID(c))
 		}

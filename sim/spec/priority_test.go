@@ -24,7 +24,7 @@ func TestPriorities(t *testing.T) {
 		{"long=1,long=2", "given twice"},
 	} {
 		r := Run{Priority: c.setting}
-		p, err := r.Priorities(w)
+		p, err := r.Traffic().Priorities(w)
 		got := fmt.Sprint(p)
 		if err != nil {
 			got = err.Error()

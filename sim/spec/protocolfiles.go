@@ -2,14 +2,10 @@ package spec
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/protofile"
-	"interleave/txnproto"
-	"interleave/txnproto/engine/clienthook"
-	"interleave/workloads/pgbench"
 )
 
 // notLoadedError is the error for a reference to a protocol in a file that the command line has not named.
@@ -41,10 +37,10 @@ func (c *compatibility) checkFile() error {
 	if file == nil {
 		return nil
 	}
-	if !file.Scans && c.run.scans() {
+	if !file.Scans && c.run.Traffic().scans() {
 		return c.incompatible("workload", "protocol", "has no method scan", "a workload without scans")
 	}
-	if plan, _ := c.run.FaultPlan(); !file.Recovers && plan.HasFailures() { // The validator reports an invalid plan.
+	if plan, _ := c.run.Faults().Plan(); !file.Recovers && plan.HasFailures() { // The validator reports an invalid plan.
 		setting := "fault"
 		if c.run.Fault == "" {
 			setting = "crash"
@@ -52,16 +48,4 @@ func (c *compatibility) checkFile() error {
 		return c.incompatible(setting, "protocol", "has no method recover, which a new leader needs", "no failures")
 	}
 	return nil
-}
-
-// scans reports whether the run's workload is known to scan. Whether SQL does depends on the plan of each statement.
-func (r *Run) scans() bool {
-	if r.Workload == pgbench.Name {
-		return true
-	}
-	set, err := r.NewWorkloads() // The validator reports an invalid workload.
-	return err == nil && slices.ContainsFunc(set.Instances, func(w txnproto.Workload) bool {
-		scanning, ok := w.(clienthook.Scanning)
-		return ok && scanning.Scans()
-	})
 }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/zones"
 	"interleave/internal/kernel/netsim"
 	"interleave/nodes/storage"
 	"interleave/txnproto"
@@ -31,28 +30,6 @@ func regionsField() Field {
 	return networkValued(f, func(r *Run) *string { return &r.Regions })
 }
 
-// hasHomes reports whether the run has home regions. Its workload is then told where they are, and its result
-// distinguishes local, foreign and multi-home transactions.
-func (r *Run) hasHomes() bool { return r.Regions != "" || r.choosesByHome() }
-
-// ReportedLocalities returns the names under which the result has local, foreign and multi-home transactions, or
-// nil if it does not distinguish them.
-func (r *Run) ReportedLocalities() []string {
-	if !r.hasHomes() || zoneCount(r.Network) < 2 {
-		return nil
-	}
-	return slices.Clone(zones.LocalityNames)
-}
-
-// needsShardPerZone reports whether the run needs a node and a shard in every zone, which are then the defaults.
-func (r *Run) needsShardPerZone() bool { return r.Regions != "" || r.choosesByHome() }
-
-// choosesByHome reports whether a parameter of the run's workload enables home regions.
-func (r *Run) choosesByHome() bool {
-	has := func(name string) bool { return r.WorkloadParam[name] != "" && r.workload().uses(name) }
-	return has(workloads.MultiHomeParam) || has(workloads.ForeignHomeParam)
-}
-
 func isHomeParam(name string) bool {
 	return name == workloads.MultiHomeParam || name == workloads.ForeignHomeParam
 }
@@ -65,7 +42,7 @@ func zoneCount(network string) int {
 
 // regionalDefault returns the default that a setting has because of the run's regions, or "" if they do not
 // affect it.
-func (r *Run) regionalDefault(setting string) string {
+func regionalDefault(r *Run, setting string) string {
 	n := 0
 	switch setting {
 	case networkName:
@@ -75,11 +52,11 @@ func (r *Run) regionalDefault(setting string) string {
 			n = clientsPerRegion * zoneCount(r.Regions)
 		}
 	case "shards", "machines":
-		if r.needsShardPerZone() {
+		if r.Geography().hasHomes() {
 			n = zoneCount(cmp.Or(r.Regions, r.Network))
 		}
 	case "replicas": // two nodes cannot hold three
-		if r.needsShardPerZone() && r.isReplicated() {
+		if r.Geography().hasHomes() && isReplicated(r) {
 			n = min(zoneCount(cmp.Or(r.Regions, r.Network)), defaultReplicas)
 		}
 	}
@@ -93,10 +70,10 @@ func (r *Run) regionalDefault(setting string) string {
 func (d defaults) applyRegions(r *Run) {
 	if r.Regions != "" {
 		foreign, _ := strconv.ParseFloat(r.WorkloadParam[workloads.ForeignHomeParam], 64) // the workload reports an error
-		r.setParamDefault(workloads.MultiHomeParam, strconv.FormatFloat(max(0, min(regionsMultiHome, 1-foreign)), 'g', 9, 64))
-		r.setParamDefault("warehouses", strconv.Itoa(zoneCount(r.Regions)))
+		setParamDefault(r, workloads.MultiHomeParam, strconv.FormatFloat(max(0, min(regionsMultiHome, 1-foreign)), 'g', 9, 64))
+		setParamDefault(r, "warehouses", strconv.Itoa(zoneCount(r.Regions)))
 	}
-	if !r.needsShardPerZone() && zoneCount(r.Network) < 2 {
+	if !r.Geography().hasHomes() && zoneCount(r.Network) < 2 {
 		return
 	}
 	for _, name := range []string{"shards", "machines", "replicas"} {
@@ -107,8 +84,8 @@ func (d defaults) applyRegions(r *Run) {
 }
 
 // setParamDefault sets a workload parameter, if the workload has it and it is not set.
-func (r *Run) setParamDefault(name, value string) {
-	if _, set := r.WorkloadParam[name]; !set && r.workload().uses(name) {
+func setParamDefault(r *Run, name, value string) {
+	if _, set := r.WorkloadParam[name]; !set && r.Traffic().uses(name) {
 		if r.WorkloadParam == nil {
 			r.WorkloadParam = map[string]string{}
 		}
@@ -139,39 +116,20 @@ func (v *validator) checkRegions() error {
 
 // checkHomes rejects a system with one shard for a workload that chooses its rows by home.
 func (c *compatibility) checkHomes() error {
-	if r := c.run; r.Shards == 1 && r.choosesByHome() && r.fixes("shards") {
+	if r := c.run; r.Shards == 1 && r.Traffic().choosesByHome() && isFixed(r, "shards") {
 		return c.incompatible("workload", "protocol", "has one shard, so rows cannot have different homes", "a run without regions, multi-home and foreign-home")
 	}
 	return nil
 }
 
-// Homes returns the home regions of the run, whose rows have the placement p. It returns nil if the run has none.
-func (r *Run) Homes(p storage.Placement) (*txnproto.Homes, error) {
-	if !r.hasHomes() {
-		return nil, nil
-	}
-	l, err := r.Zones()
-	if err != nil {
-		return nil, err
-	}
-	h := &txnproto.Homes{
-		Regions: l.Names, ShardOf: p.ShardOf, Clients: r.Clients, OpenLoop: r.Rate > 0,
-		OfClient: func(c txnproto.ClientID) int { return l.OfClient(int(c)) },
-	}
-	for _, replicas := range l.Place(r.Shards, min(r.CopiesOfShard(), r.Machines)) {
-		h.OfShard = append(h.OfShard, l.OfNode(replicas[0]))
-	}
-	return h, nil
-}
-
 // checkWorkloadHomes checks that the workload w can use the run's home regions.
 func checkWorkloadHomes(r *Run, w txnproto.Workload, p storage.Placement) error {
-	for _, name := range r.ReportedLocalities() {
+	for _, name := range r.Geography().ReportedLocalities() {
 		if slices.Contains(w.Classes(), name) {
 			return fmt.Errorf("workload %s: class name %q is reserved in a run with home regions: want another name", r.Workload, name)
 		}
 	}
-	h, err := r.Homes(p)
+	h, err := r.Geography().Homes(p)
 	if homed, ok := w.(txnproto.Homed); ok && h != nil {
 		if _, err = homed.SetHomes(h); err != nil {
 			return fmt.Errorf("workload %s: %w", r.Workload, err)
@@ -182,8 +140,8 @@ func checkWorkloadHomes(r *Run, w txnproto.Workload, p storage.Placement) error 
 
 // sameHomes reports whether two runs with the same number of shards and clients have the same home regions.
 func sameHomes(r, o *Run) bool {
-	if !r.hasHomes() || !o.hasHomes() {
-		return r.hasHomes() == o.hasHomes()
+	if !r.Geography().hasHomes() || !o.Geography().hasHomes() {
+		return r.Geography().hasHomes() == o.Geography().hasHomes()
 	}
 	return r.Network == o.Network && r.Machines == o.Machines && r.Leaders == o.Leaders && r.ClientZones == o.ClientZones
 }

@@ -68,7 +68,7 @@ var releases = []release{{
 		}},
 		{pgbench.StartName, formerStart, nil},
 	},
-	rules: []formerDefault{{"extend", extendNone, func(_ assignments, r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }}},
+	rules: []formerDefault{{"extend", extendNone, func(_ assignments, r *Run) bool { return r.Length().ExtendsWarmup() || r.Length().ExtendsRequests() }}},
 }, {
 	version: "0.3.0",
 }, {
@@ -92,7 +92,7 @@ var releases = []release{{
 			return pessimistic
 		}},
 	},
-	rules: []formerDefault{{runLengthName, lengthSingle, func(_ assignments, r *Run) bool { return r.PoolsSeeds() }}},
+	rules: []formerDefault{{runLengthName, lengthSingle, func(_ assignments, r *Run) bool { return r.Length().PoolsSeeds() }}},
 }, {
 	version:   "0.5.0",
 	protocols: "detock slog tidb",
@@ -116,20 +116,20 @@ var releases = []release{{
 	version:  "0.7.0",
 	defaults: []formerDefault{{logWritesName, writesAsync, nil}},
 	rules: []formerDefault{{collapseGuardName, "always", func(_ assignments, r *Run) bool {
-		return r.Rate == 0 && r.ExtendsRequests() && (r.PoolsSeeds() || r.ordersGlobally())
+		return r.Rate == 0 && r.Length().ExtendsRequests() && (r.Length().PoolsSeeds() || r.Design().ordersGlobally())
 	}}},
 }, {
 	version: "0.8.0",
 	rules: []formerDefault{
 		{starvationRuleName, result.RuleLate, nil},
-		{stoppingRuleName, "v1", func(_ assignments, r *Run) bool { return r.hasStoppingRule() }},
+		{stoppingRuleName, "v1", func(_ assignments, r *Run) bool { return r.Length().hasStoppingRule() }},
 	},
 }, {
 	version: "0.9.0",
 	rules:   []formerDefault{{"postgres.wakeup-time", "0s", nil}},
 }, {
 	version: "0.10.0",
-	rules:   []formerDefault{{hotSetName, "per-client", func(_ assignments, r *Run) bool { return r.movesHotSet() }}},
+	rules:   []formerDefault{{hotSetName, "per-client", func(_ assignments, r *Run) bool { return r.Traffic().movesHotSet() }}},
 }, {
 	version: "0.11.0",
 	defaults: []formerDefault{
@@ -144,7 +144,7 @@ var releases = []release{{
 		{leaderSyncName, syncSerial, func(a assignments, r *Run) bool { return a.rivalsDefault(leaderSyncName, r) != "" }},
 		{"machines", "3", assignments.needsNodesForZones},
 		{"shards", "3", func(a assignments, r *Run) bool {
-			return a.needsShardsForCopies(r) && r.shardsOfCopies() != "3" && !isSQL(r.Workload)
+			return a.needsShardsForCopies(r) && shardsOfCopies(r) != "3" && !isSQL(r.Workload)
 		}},
 	},
 }, {
@@ -167,9 +167,6 @@ const (
 	collapseGuardName = "collapse-guard"
 )
 
-// hasStoppingRule reports whether the stopping rule chooses a length of r, or tests it for a steady state.
-func (r *Run) hasStoppingRule() bool { return r.ExtendsWarmup() || r.ExtendsRequests() || r.Rate > 0 }
-
 // baselineRelease is the release whose defaults stored data relies on; see baselineDefault.
 const baselineRelease = "0.5.0"
 
@@ -187,7 +184,7 @@ func (f *Field) baselineDefault() string {
 
 // withBaselineParams is the counterpart of baselineDefault for the parameters of r's protocol. It returns a run that omits
 // each value that was the default in baselineRelease, and that states each default that has changed since.
-func (r *Run) withBaselineParams() *Run {
+func withBaselineParams(r *Run) *Run {
 	for _, d := range changedSinceBaseline {
 		if !d.isParamOf(r) {
 			continue
@@ -232,7 +229,7 @@ func (a assignments) hasDefaultFractions(r *Run) bool {
 }
 
 func lengthScalesWithClients(_ assignments, r *Run) bool {
-	return manyClients(r.Clients, r.Rate) && r.FiniteRequests() == 0 && r.Precision == 0
+	return manyClients(r.Clients, r.Rate) && r.Length().FiniteRequests() == 0 && r.Precision == 0
 }
 
 // zonesChangePlacement reports whether placing replicas by zone differs from placing them by node
@@ -241,6 +238,6 @@ func zonesChangePlacement(_ assignments, r *Run) bool {
 	if r.Protocol == "" {
 		return false
 	}
-	l, err := r.Zones()
-	return err == nil && r.CopiesOfShard() <= r.Machines && l.ZonesMatter(r.Shards, r.CopiesOfShard())
+	l, err := r.Geography().Zones()
+	return err == nil && r.Geography().ReplicasOfShard() <= r.Machines && l.ZonesMatter(r.Shards, r.Geography().ReplicasOfShard())
 }

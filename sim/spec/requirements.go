@@ -29,27 +29,27 @@ func requirementsOf(row settingtable.Row) (all []requirement) {
 var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	// TPC-C always batches some operations, and a workload from another module may do so.
 	settingtable.BatchedOperations: func(r *Run) bool {
-		p, ok := txnproto.ProtocolNamed(r.Protocol)
+		d := r.Design()
 		_, external := registry.Extended(registry.Workload, r.Workload)
-		return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || execmode.Of(r.controller(p)).BatchesLocks())
+		return d.protocol != nil && (external || r.Workload == "tpcc" || r.Pipeline || d.BuffersWrites() || execmode.Of(d.controller()).BatchesLocks())
 	},
 	// Transactions may wait for the retry of a request, whose client would be waiting for them with another. The buffer
 	// is not supported either if transactions obtain a position in a global order.
 	settingtable.IndependentRetries: func(r *Run) bool {
-		p, ok := txnproto.ProtocolNamed(r.Protocol)
-		return ok && execmode.Of(p) != execmode.Sequenced && !r.controller(p).AwaitsRetries
+		d := r.Design()
+		return d.protocol != nil && execmode.Of(d.protocol) != execmode.Sequenced && !d.controller().AwaitsRetries
 	},
 	// A system's client library may carry state from an attempt to its retry, such as an uncertainty interval.
 	settingtable.NoClientLibrary: func(r *Run) bool {
 		return systemNamed(r.Protocol) == nil
 	},
-	settingtable.OrdersGlobally:  (*Run).ordersGlobally,
-	settingtable.SchedulerThread: func(r *Run) bool { return r.hasStage(txnproto.CPUSchedule) },
-	settingtable.SequencerThread: func(r *Run) bool { return r.hasStage(txnproto.CPUSequence) },
+	settingtable.OrdersGlobally:  func(r *Run) bool { return r.Design().ordersGlobally() },
+	settingtable.SchedulerThread: func(r *Run) bool { return r.Design().hasStage(txnproto.CPUSchedule) },
+	settingtable.SequencerThread: func(r *Run) bool { return r.Design().hasStage(txnproto.CPUSequence) },
 	settingtable.ServicesWithStandbys: func(r *Run) bool {
-		return r.HasOracle() || slices.ContainsFunc(r.Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
+		return r.Design().HasOracle() || slices.ContainsFunc(r.Design().Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
 	},
-	settingtable.SupportsCopies: (*Run).supportsCopies,
+	settingtable.SupportsCopies: func(r *Run) bool { return r.Design().supportsCopies() },
 
 	settingtable.ClientClocks:    func(r *Run) bool { return r.Timestamps == client.FromClock },
 	settingtable.TimestampOracle: func(r *Run) bool { return r.Timestamps == client.FromOracle },
@@ -71,32 +71,32 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.LimitedMPL:   func(r *Run) bool { return r.MPL > 0 },
 	settingtable.ReleasedSlot: func(r *Run) bool { return r.MPL == 0 || !r.KeepPlace },
 
-	settingtable.DelayedRetry:       (*Run).delaysRetries,
-	settingtable.InitialBackoff:     func(r *Run) bool { return r.retryReads("backoff") },
-	settingtable.ExponentialBackoff: func(r *Run) bool { return r.retryReads("backoff-factor") },
-	settingtable.GivenBackoff:       func(r *Run) bool { return r.retryReads("jitter") },
-	settingtable.GrowingBackoff:     func(r *Run) bool { return r.retryReads("backoff-max") },
+	settingtable.DelayedRetry:       delaysRetries,
+	settingtable.InitialBackoff:     func(r *Run) bool { return retryReads(r, "backoff") },
+	settingtable.ExponentialBackoff: func(r *Run) bool { return retryReads(r, "backoff-factor") },
+	settingtable.GivenBackoff:       func(r *Run) bool { return retryReads(r, "jitter") },
+	settingtable.GrowingBackoff:     func(r *Run) bool { return retryReads(r, "backoff-max") },
 	settingtable.SameKeys:           func(r *Run) bool { return !r.FreshKeys },
 
-	settingtable.WritesLog:       func(r *Run) bool { return !r.Leaderless() },
+	settingtable.WritesLog:       func(r *Run) bool { return !r.Design().Leaderless() },
 	settingtable.SeveralReplicas: func(r *Run) bool { return r.Replicas > 1 },
 	settingtable.QuorumModel:     func(r *Run) bool { return r.Replication == "quorum" },
-	settingtable.RaftLibrary:     (*Run).usesRaft,
-	settingtable.Replicated:      (*Run).isReplicated,
+	settingtable.RaftLibrary:     usesRaft,
+	settingtable.Replicated:      isReplicated,
 	settingtable.FollowerReads:   func(r *Run) bool { return r.ReadPath == readFollower },
 
-	settingtable.SeveralZones:    func(r *Run) bool { return r.hasZones(2) },
-	settingtable.ThreeZones:      func(r *Run) bool { return r.hasZones(3) },
+	settingtable.SeveralZones:    func(r *Run) bool { return r.Geography().hasZones(2) },
+	settingtable.ThreeZones:      func(r *Run) bool { return r.Geography().hasZones(3) },
 	settingtable.PlacedByZone:    func(r *Run) bool { return r.Leaders != byNode },
-	settingtable.FullyReplicated: (*Run).FullyReplicated,
+	settingtable.FullyReplicated: func(r *Run) bool { return r.Geography().FullyReplicated() },
 	settingtable.Lossy:           func(r *Run) bool { return r.Loss > 0 },
 
-	settingtable.LimitedCPUs: (*Run).limitsCPUs,
+	settingtable.LimitedCPUs: limitsCPUs,
 
-	settingtable.DiskResident: (*Run).isDiskResident,
+	settingtable.DiskResident: isDiskResident,
 
-	settingtable.AnyFault: (*Run).DetectsFailures,
-	settingtable.NoFault:  func(r *Run) bool { return !r.HasFailures() },
+	settingtable.AnyFault: func(r *Run) bool { return r.Faults().Detected() },
+	settingtable.NoFault:  func(r *Run) bool { return !r.Faults().HasFailures() },
 	settingtable.ServiceFault: func(r *Run) bool {
 		if !isPlan(r.Fault) {
 			return false
@@ -104,33 +104,23 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 		plan, _ := fault.Parse(r.Fault) // Validate reports an error
 		return plan.NeedsStandbys()
 	},
-	settingtable.NoDetection: func(r *Run) bool { return !r.DetectsFailures() },
+	settingtable.NoDetection: func(r *Run) bool { return !r.Faults().Detected() },
 
-	settingtable.DefaultClients:  (*Run).hasDefaultClients,
+	settingtable.DefaultClients:  hasDefaultClients,
 	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
 	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
-	settingtable.AutomaticWarmup: (*Run).ExtendsWarmup,
-	settingtable.AutomaticWindow: (*Run).ExtendsRequests,
+	settingtable.AutomaticWarmup: func(r *Run) bool { return r.Length().ExtendsWarmup() },
+	settingtable.AutomaticWindow: func(r *Run) bool { return r.Length().ExtendsRequests() },
 	settingtable.Checked:         func(r *Run) bool { return r.Check },
 }
 
-func (r *Run) isDiskResident() bool { return !r.PageIO.IsZero() }
+func isDiskResident(r *Run) bool { return !r.PageIO.IsZero() }
 
-func (r *Run) usesRaft() bool { return r.Replication == "raft" }
+func usesRaft(r *Run) bool { return r.Replication == "raft" }
 
-func (r *Run) supportsCopies() bool {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	return ok && p.NewReplica != nil
-}
+func isReplicated(r *Run) bool { return r.Replication != "none" }
 
-func (r *Run) ordersGlobally() bool {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	return ok && p.OrdersGlobally
-}
-
-func (r *Run) isReplicated() bool { return r.Replication != "none" }
-
-func (r *Run) delaysRetries() bool { return r.Retry != client.RetryImmediate }
+func delaysRetries(r *Run) bool { return r.Retry != client.RetryImmediate }
 
 func meetsAll(r *Run, requirements []requirement) bool {
 	return !slices.ContainsFunc(requirements, func(req requirement) bool { return !req.met(r) })
@@ -138,7 +128,7 @@ func meetsAll(r *Run, requirements []requirement) bool {
 
 // usedIn reports whether the setting can affect the run.
 func (f *Field) usedIn(r *Run) bool {
-	return meetsAll(r, f.requires) && (!f.shorthand || r.workload().uses(f.Name)) && !r.fixes(f.Name)
+	return meetsAll(r, f.requires) && (!f.shorthand || r.Traffic().uses(f.Name)) && !isFixed(r, f.Name)
 }
 
 // Uses reports whether a setting can affect the run. It cannot if the run's protocol fixes it, or if a
@@ -155,5 +145,5 @@ func (r *Run) Changes(setting string) bool {
 		return false
 	}
 	value := f.get(r)
-	return value != "" && value != f.defaultIn(r) && !(r.onOneServer() && value == oneServer[setting])
+	return value != "" && value != f.defaultIn(r) && !(onOneServer(r) && value == oneServer[setting])
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/param"
-	"interleave/internal/base/settingtable"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/policies"
 )
@@ -47,7 +46,7 @@ var primaryKeys = []string{
 func allHave(runs []Run, key string, values []string) bool {
 	anyUses := false
 	for i := range runs {
-		uses, equal := runs[i].hasValue(key, values[0])
+		uses, equal := hasValue(&runs[i], key, values[0])
 		if uses && !equal {
 			return false
 		}
@@ -57,7 +56,7 @@ func allHave(runs []Run, key string, values []string) bool {
 }
 
 // hasValue reports whether the run uses a key of assignments, and if so, whether value is in effect.
-func (r *Run) hasValue(key, value string) (uses, equal bool) {
+func hasValue(r *Run, key, value string) (uses, equal bool) {
 	if name, ok := strings.CutPrefix(key, "param."); ok {
 		full, d := policies.FindParam(r.Policies().Owners(), name)
 		if d == nil {
@@ -66,15 +65,15 @@ func (r *Run) hasValue(key, value string) (uses, equal bool) {
 		return paramHasValue([]txnproto.Param{*d}, d.Name, r.Param[full], value)
 	}
 	if name, ok := strings.CutPrefix(key, "workload-param."); ok || shorthands[key] {
-		if share, ok := r.operationShare(name); ok {
+		if share, ok := r.Traffic().operationShare(name); ok {
 			given, err := strconv.ParseFloat(value, 64)
 			return true, err == nil && math.Abs(given-share) < 1e-9 // a remainder such as 1 - 0.9 is rounded
 		}
 		declared, equal := paramHasValue(workloadParams(r.Workload), name, r.WorkloadParam[name], value)
-		return declared && r.workload().uses(name), equal
+		return declared && r.Traffic().uses(name), equal
 	}
 	f, err := fieldNamed(key)
-	if err != nil || f.About || !f.usedIn(r) && !r.fixes(key) {
+	if err != nil || f.About || !f.usedIn(r) && !isFixed(r, key) {
 		return false, false
 	}
 	// No one value of the load is in effect throughout the phases, and they make any value of extend read as none.
@@ -89,16 +88,4 @@ func (r *Run) hasValue(key, value string) (uses, equal bool) {
 func paramHasValue(declared []txnproto.Param, name, current, value string) (uses, equal bool) {
 	d := param.Find(declared, name)
 	return d != nil, d != nil && d.Canonical(cmp.Or(current, d.Default)) == d.Canonical(value)
-}
-
-// operationShare returns the fraction of a kind of operation, such as read, even if the run only implies it.
-func (r *Run) operationShare(kind string) (share float64, ok bool) {
-	if !slices.Contains(settingtable.OperationShares, kind) || r.WorkloadParam["classes"] != "" {
-		return 0, false
-	}
-	w, _ := r.NewWorkload() // Expand has validated the run
-	if mix, ok := w.(interface{ Share(string) (float64, bool) }); ok {
-		return mix.Share(kind)
-	}
-	return 0, false
 }

@@ -65,7 +65,7 @@ func TestRestatingAConvertedValueKeepsTheRun(t *testing.T) {
 func TestRestatingKeepsTheRestOfAGroup(t *testing.T) {
 	for _, flag := range []string{"param=detect=wait", "param=detect=wait,immediate", "update=0", "read=0.40", "warmup=2000us"} {
 		_, runs := convert(t, detectingHeader, flag)
-		if r := &runs[0]; r.Param["2pl.detect-after"] != "3µs" || r.Get("rmw") != "0.6" || !r.ExtendsWarmup() {
+		if r := &runs[0]; r.Param["2pl.detect-after"] != "3µs" || r.Get("rmw") != "0.6" || !r.Length().ExtendsWarmup() {
 			t.Errorf("%s gives %s", flag, r.Command())
 		}
 	}

@@ -198,7 +198,7 @@ func (a assignments) keyFor(key string) string {
 // matches reports whether a run has the row's protocol and values.
 func (row *namedRow) matches(r *Run) bool {
 	return r.Protocol == row.protocol.Name && !slices.ContainsFunc(sortedKeys(row.given), func(key string) bool {
-		return r.valueAt(key) != row.given[key].values[0]
+		return valueAt(r, key) != row.given[key].values[0]
 	})
 }
 

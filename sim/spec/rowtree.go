@@ -49,7 +49,7 @@ func (t *rowTree) matching(r *Run) (rows []int) {
 		rows = append(rows, t.row)
 	}
 	for _, key := range t.keys {
-		if child := t.children[keyValue{key, r.valueAt(key)}]; child != nil {
+		if child := t.children[keyValue{key, valueAt(r, key)}]; child != nil {
 			rows = append(rows, child.matching(r)...)
 		}
 	}

@@ -4,14 +4,15 @@ import (
 	"maps"
 
 	"interleave/reports/analysis/settings"
-	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
-	"interleave/txnproto/engine/policies"
 )
 
 // Run holds everything that one simulation depends on, and the paths of its output files. Runs that
 // are equal apart from those paths give equal results. Create one with DefaultRun or Spec.Expand. Its
 // JSON form is also a spec file.
+//
+// The fields hold the settings as a user writes them. What follows from several of them is in small types that each have
+// one subject: Design, Traffic, Geography, Log, Faults and Length. The method of the same name returns each.
 type Run struct {
 	settings.Settings
 
@@ -65,7 +66,7 @@ func (r *Run) Set(name, value string) error {
 	r.origin.give(name)
 	switch name {
 	case extendWarmup, extendRequests:
-		r.extend(r.ExtendsWarmup() && name != extendWarmup, r.ExtendsRequests() && name != extendRequests)
+		setExtension(r, r.Length().ExtendsWarmup() && name != extendWarmup, r.Length().ExtendsRequests() && name != extendRequests)
 	case "clients":
 		r.AddClients = r.AddClients && r.origin.gives(addClientsName)
 	}
@@ -87,17 +88,8 @@ func (r *Run) RetryPolicy() client.Retry {
 		Policy: r.Retry, Base: r.Backoff, Max: r.BackoffMax, Factor: r.BackoffFactor, Jitter: r.Jitter,
 		MaxAttempts: r.MaxAttempts, FreshKeys: r.FreshKeys,
 	}
-	if r.delaysRetries() {
+	if delaysRetries(r) {
 		policy.TimerSlack = r.TimerSlack
 	}
 	return policy
-}
-
-// ProtocolParams returns the validated parameters of the run's protocol.
-func (r *Run) ProtocolParams() (txnproto.Params, error) {
-	p, err := ProtocolNamed(r.Protocol)
-	if err != nil {
-		return txnproto.Params{}, err
-	}
-	return policies.ProtocolParams(p, r.Param)
 }

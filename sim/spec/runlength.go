@@ -12,9 +12,6 @@ const (
 // must be long enough for a reliable confidence interval.
 const PooledSeeds = steady.PooledSeeds
 
-// PoolsSeeds reports whether the automatic window is sized for a mean over at least PooledSeeds seeds.
-func (r *Run) PoolsSeeds() bool { return r.RunLength == lengthPooled && r.ExtendsRequests() }
-
 func runLengthField() Field {
 	return choiceField(Field{
 		Name: runLengthName, Group: groupMeasure, single: true,
@@ -26,7 +23,7 @@ func runLengthField() Field {
 // chooseRunLength sets run-length in a run whose extension is chosen.
 func (d defaults) chooseRunLength(r *Run) {
 	switch r.RunLength = lengthSingle; {
-	case !r.ExtendsRequests():
+	case !r.Length().ExtendsRequests():
 	case d.given.has(runLengthName):
 		r.RunLength = d.given.get(runLengthName)
 	case d.given.hasPooledSeeds():
@@ -38,7 +35,7 @@ func (a assignments) hasPooledSeeds() bool { return len(a.seeds()) >= PooledSeed
 
 // checkRunLength rejects a pooled run length if no run has an automatic window.
 func (u usage) checkRunLength() error {
-	if u.given.get(runLengthName) == lengthPooled && !anyRun(u.runs, (*Run).PoolsSeeds) {
+	if u.given.get(runLengthName) == lengthPooled && !anyRun(u.runs, func(r *Run) bool { return r.Length().PoolsSeeds() }) {
 		const format = "pooled has no effect without an automatic window: want single " +
 			"(requests, duration, precision, faults and finite workloads all fix the window)"
 		return conflictf(append([]string{runLengthName, "extend", "requests"}, preventExtension...), format)

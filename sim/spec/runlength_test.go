@@ -14,7 +14,7 @@ func TestRunLength(t *testing.T) {
 	} {
 		run, forms := formsOf(t, settings)
 		for from, r := range forms {
-			if r.PoolsSeeds() != want || r.Identity() != run.Identity() {
+			if r.Length().PoolsSeeds() != want || r.Identity() != run.Identity() {
 				t.Errorf("%s, from %s: %s, want pooled %t", settings, from, r.Identity(), want)
 			}
 		}

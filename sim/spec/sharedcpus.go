@@ -25,7 +25,7 @@ func sharedCPUsField() Field {
 }
 
 // limitsCPUs reports whether any node has a limited number of CPUs.
-func (r *Run) limitsCPUs() bool {
+func limitsCPUs(r *Run) bool {
 	sharing, _ := cpushare.Parse(r.SharedCPUs) // Validate reports an error
 	return r.CPUs > 0 || slices.ContainsFunc(sharing.Groups, func(g cpushare.Group) bool {
 		return g.CPUs > 0 && len(g.Nodes) > 0

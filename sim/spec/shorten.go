@@ -41,7 +41,7 @@ func shortestLength(r *Run) (warmup time.Duration, requests int) {
 
 // hasScaledWindow reports whether r has an automatic window with the default minimum for many clients.
 func hasScaledWindow(r *Run) bool {
-	return r.ExtendsRequests() && r.Requests == scaledRequests(r.Clients, r.Rate)
+	return r.Length().ExtendsRequests() && r.Requests == scaledRequests(r.Clients, r.Rate)
 }
 
 // chooseShorten sets shorten in a run whose extension is chosen. A minimum that the spec gives is kept even if it equals

@@ -4,7 +4,7 @@
 //
 // Create a [Spec] with [New], configure it with [Spec.Set] or [Spec.Load], and call
 // [Spec.Expand] for one [Run] per combination of values. A Run fully determines a
-// simulation; pass it to sim.Run.
+// simulation; pass it to sim.Run. Its [Design], [Traffic], [Geography], [Log], [Faults] and [Length] interpret its settings.
 //
 // [Fields] is the single definition of the settings, from which the flags, JSON Schema, help
 // and errors are derived. The comment of fieldTable in table.go says how to add one.
@@ -246,7 +246,7 @@ func (s *Spec) validate(runs []Run) error {
 			return err
 		}
 		// Releases up to 0.11.0 accepted such lengths, and their specs must still open.
-		if err := runs[i].checkFaultsMeasured(); err != nil && semver.Compare(s.given.version(), "0.11.0") > 0 {
+		if err := runs[i].Faults().checkMeasured(); err != nil && semver.Compare(s.given.version(), "0.11.0") > 0 {
 			return err
 		}
 	}

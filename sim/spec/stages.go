@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"slices"
 	"time"
 
 	"interleave/internal/base/message"
@@ -24,23 +23,6 @@ func cpuScheduleField() Field {
 	}, func(r *Run) *time.Duration { return &r.CPUSchedule })
 }
 
-// hasStage reports whether the run's protocol has a stage with this cost.
-func (r *Run) hasStage(cost txnproto.StageCost) bool {
-	return slices.ContainsFunc(r.stages(), func(s txnproto.Stage) bool { return s.Cost == cost })
-}
-
 func isStageCost(setting string) bool {
 	return setting == string(txnproto.CPUSequence) || setting == string(txnproto.CPUSchedule)
-}
-
-// stages returns the stages that the run's protocol declares.
-func (r *Run) stages() []txnproto.Stage {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	if !ok {
-		return nil
-	}
-	if p.Adapt != nil {
-		p = r.controller(p)
-	}
-	return p.Stages
 }

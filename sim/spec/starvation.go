@@ -26,12 +26,12 @@ func starvationRuleField() Field {
 		Choices: oneOf(result.RuleOvertaken, result.RuleLate),
 		Help:    "which late requests are starved: overtaken (those that were given up or passed over) or late (all), which is the default with starvation-after",
 	}, func(r *Run) *string { return &r.StarvationRule })
-	f.get = func(r *Run) string { return cmp.Or(r.StarvationRule, r.defaultStarvationRule()) }
+	f.get = func(r *Run) string { return cmp.Or(r.StarvationRule, defaultStarvationRule(r)) }
 	return f
 }
 
 // defaultStarvationRule treats a threshold that the user chose as a deadline.
-func (r *Run) defaultStarvationRule() string {
+func defaultStarvationRule(r *Run) string {
 	if r.StarvationAfter > 0 {
 		return result.RuleLate
 	}

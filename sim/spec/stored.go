@@ -45,7 +45,7 @@ func StoredRun(settings []byte, version string) (Run, error) {
 	u.applyParams(&r)
 	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
 	u.applySettingsExcept(&r, func(setting string) bool { return present[setting] != nil })
-	if r.cannotForcePages() != "" { // Up to version 0.4, such a run ignored the setting.
+	if r.Design().cannotForcePages() != "" { // Up to version 0.4, such a run ignored the setting.
 		r.PageWrites = "later" // value: the commits did not wait for the pages
 	}
 	return r, err
@@ -96,7 +96,7 @@ func (r *Run) ExperimentKey() string {
 	for i, owner := range paramOwnersOf(&bare) {
 		for j := range owner.declared {
 			d := &owner.declared[j]
-			isIdle := param.IsConditional(d) && !bare.metInPhase(i, d) && param.Unmet(d, owner.context()) != nil
+			isIdle := param.IsConditional(d) && !metInPhase(&bare, i, d) && param.Unmet(d, owner.context()) != nil
 			if name := owner.prefix + d.Name; isIdle || owner.prefix != "" && owner.values[name] == d.Canonical(d.Default) {
 				delete(owner.values, name)
 			}

@@ -291,7 +291,7 @@ func (w *sweep) minRuns() int {
 	oneWorkload := len(w.given["workload"].values) < 2 && len(w.given["mix"].values) < 2
 	for _, f := range w.fields {
 		values := w.defaults.values(f, &first)
-		alwaysUsed := !f.shorthand || oneWorkload && first.workload().uses(f.Name) && (f.Name != "theta" || len(w.given["distribution"].values) == 1)
+		alwaysUsed := !f.shorthand || oneWorkload && first.Traffic().uses(f.Name) && (f.Name != "theta" || len(w.given["distribution"].values) == 1)
 		if len(values) == 0 || len(f.requires) > 0 || !alwaysUsed {
 			continue
 		}

@@ -42,30 +42,15 @@ func ControllerNamed(name string) (*txnproto.Protocol, error) {
 	return p, err
 }
 
-// FixedSettings returns the settings that the run's protocol fixes, with their values. It is empty
-// unless the protocol is a system.
-func (r *Run) FixedSettings() map[string]string {
-	s := systemNamed(r.Protocol)
-	if s == nil {
-		return nil
-	}
-	fixed := map[string]string{}
-	if params, err := r.ProtocolParams(); err == nil && s.Settings != nil {
-		maps.Copy(fixed, s.Settings(params))
-	}
-	fixed["commit"] = commit.Default
-	return fixed
-}
-
-// fixes reports whether the run's protocol fixes a setting.
-func (r *Run) fixes(name string) bool {
-	return slices.Contains(fixable, name) && r.FixedSettings()[name] != ""
+// isFixed reports whether the run's protocol fixes a setting.
+func isFixed(r *Run, name string) bool {
+	return slices.Contains(fixable, name) && r.Design().FixedSettings()[name] != ""
 }
 
 // ApplyFixedSettings assigns the values of FixedSettings to the run. Call it only after changing
 // Protocol or Param directly.
 func (r *Run) ApplyFixedSettings() error {
-	fixed := r.FixedSettings()
+	fixed := r.Design().FixedSettings()
 	for _, name := range slices.Sorted(maps.Keys(fixed)) {
 		f, err := fieldNamed(name)
 		if !slices.Contains(fixable, name) {

@@ -72,8 +72,8 @@ func (c *cell) value(key string) string { return strings.Join(c.converted[key].v
 // ignores reports whether a converted value of the key would make no difference to the cell.
 func (c *cell) ignores(key string) bool {
 	return !c.converted.has(key) && (c.flags.has(key) || !anyRun(c.runs, func(r *Run) bool {
-		uses, _ := r.hasValue(key, "")
-		return uses && !r.fixes(key) || key == "requests" || key == "duration" // either excludes the other
+		uses, _ := hasValue(r, key, "")
+		return uses && !isFixed(r, key) || key == "requests" || key == "duration" // either excludes the other
 	}))
 }
 

@@ -60,16 +60,6 @@ func timeoutField(f Field, p func(*Run) *time.Duration) Field {
 	return f
 }
 
-// Timeouts returns the timeouts in effect. A run without failure detection sends no heartbeats. Such a run needs the RPC
-// timeout only on a very slow network, where another candidate can depose an initially elected leader.
-func (r *Run) Timeouts() Timeouts {
-	t := delaysOf(r).timeouts(r.ElectionTimeout, r.Lease, r.RPCTimeout)
-	if !r.DetectsFailures() {
-		return newTimeouts(defaultElectionTimeout, 0, t.RPC)
-	}
-	return t
-}
-
 func newTimeouts(election, lease, rpc time.Duration) Timeouts {
 	lease = cmp.Or(lease, election/2)
 	return Timeouts{Election: election, Lease: lease, Heartbeat: min(election/10, lease/4), RPC: rpc}
@@ -84,7 +74,7 @@ type delays struct {
 
 func delaysOf(r *Run) delays {
 	d := delays{logWrite: station.DiskConfig{Sync: r.Fsync, Syncs: r.LogSyncs, CPU: r.CPULog}.WriteTime()}
-	net, err := r.Topology()
+	net, err := r.Geography().Topology()
 	if err != nil {
 		return d // the run fails with this error when it builds the network
 	}
@@ -136,4 +126,14 @@ func (d delays) check(t Timeouts) error {
 			units.Duration(t.Lease), units.Duration(t.Election))
 	}
 	return nil
+}
+
+// Timeouts returns the timeouts in effect. A run without failure detection sends no heartbeats. Such a run needs the RPC
+// timeout only on a very slow network, where another candidate can depose an initially elected leader.
+func (fs Faults) Timeouts() Timeouts {
+	t := delaysOf(fs.run).timeouts(fs.run.ElectionTimeout, fs.run.Lease, fs.run.RPCTimeout)
+	if !fs.Detected() {
+		return newTimeouts(defaultElectionTimeout, 0, t.RPC)
+	}
+	return t
 }

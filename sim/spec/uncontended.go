@@ -73,8 +73,8 @@ func Titles(runs []Run) []string {
 		for _, s := range settings[i] {
 			// Protocol-specific defaults are implied by the protocol's name, so the title omits them, except
 			// logic=node, and asynchronous replication beside synchronous.
-			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) && !r.followsRival(s[0], runs) })
-			mixed := s == [2]string{fullReplicationName, copiesAsync} && anyRun(runs, func(r *Run) bool { return !r.LogsWithinZones() })
+			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) && !followsRival(r, s[0], runs) })
+			mixed := s == [2]string{fullReplicationName, copiesAsync} && anyRun(runs, func(r *Run) bool { return !r.Geography().LogsWithinZones() })
 			if mixed || len(values[s[0]]) > 1 && s[0] != "protocol" && (!own || s == [2]string{"logic", "node"}) {
 				titles[i] += " " + strings.TrimPrefix(s[0], runs[i].Protocol+".") + "=" + s[1]
 			}
@@ -105,7 +105,7 @@ func (t table) titleSettings(r *Run) (all [][2]string) {
 }
 
 // Uncontended returns a copy of the run with its load settings (see Field.ShapesLoad) reset to their defaults.
-func (r *Run) Uncontended() Run {
+func Uncontended(r *Run) Run {
 	u := r.Clone()
 	u.Duration = 0 // it has no default, so reset leaves it unchanged
 	fieldTable.reset(&u, (*Field).ShapesLoad)
@@ -126,7 +126,7 @@ func Examples(runs []Run) []Run {
 		if isSQL(runs[i].Workload) {
 			continue
 		}
-		e := runs[i].Uncontended()
+		e := Uncontended(&runs[i])
 		fieldTable.reset(&e, func(f *Field) bool { return f.Group == groupWorkload })
 		e.WorkloadParam = map[string]string{"distribution": "uniform"}
 		_ = fieldTable.completeParams(&e) // it fails only for an unknown protocol, which Validate reports

@@ -32,7 +32,7 @@ func upgraderOf(given assignments) upgrader {
 
 // Chooses is like Changes, but leaves out the local latency that an earlier version selects. Every run of such a spec
 // has it, whether or not it can have an effect.
-func (r *Run) Chooses(setting string) bool {
+func Chooses(r *Run, setting string) bool {
 	if f, err := fieldNamed(setting); err == nil && setting == localLatencyName && f.get(r) == f.baselineDefault() {
 		return false
 	}
@@ -112,7 +112,7 @@ func (u upgrader) affects(c *formerDefault, r *Run) bool {
 	}
 	f, _ := fieldNamed(c.setting)
 	return !u.given.has(f.Name) && u.formerDefault(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != "" &&
-		protocolDefault(r.Protocol, f.Name) != c.value && r.phaseDefault(f.Name) == ""
+		protocolDefault(r.Protocol, f.Name) != c.value && phaseDefault(r, f.Name) == ""
 }
 
 // FormerDefaults lists the defaults that the spec's runs have only because of its version, each as NAME=VALUE.

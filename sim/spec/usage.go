@@ -94,7 +94,7 @@ func (u usage) checkRequirements(f *Field) error {
 	for i, req := range f.requires {
 		switch {
 		case anyRun(u.runs, func(r *Run) bool { return meetsAll(r, f.requires[:i+1]) }):
-		case !anyRun(u.runs, func(r *Run) bool { return !r.fixes(req.Setting) }):
+		case !anyRun(u.runs, func(r *Run) bool { return !isFixed(r, req.Setting) }):
 			return inapplicablef(f.Name, "protocol", "%s has no effect with protocol %s, which always has %v: leave it out",
 				u.given.brief(f.Name), u.runs[0].Protocol, message.Name(req.Setting, u.runs[0].Get(req.Setting)))
 		default:
@@ -123,7 +123,7 @@ func (u usage) inEffect(setting string) string {
 
 // checkWorkloadParam rejects a workload parameter that no run uses. key is its key in u.given.
 func (u usage) checkWorkloadParam(key, name string) error {
-	if anyRun(u.runs, func(r *Run) bool { return r.workload().uses(name) }) {
+	if anyRun(u.runs, func(r *Run) bool { return r.Traffic().uses(name) }) {
 		return nil
 	}
 	value := u.given.brief(key)
@@ -198,7 +198,7 @@ func paramNames(defs []txnproto.Param) string {
 
 // checkFixed rejects a setting that the protocol of every run fixes at another value.
 func (u usage) checkFixed(f *Field) error {
-	if anyRun(u.runs, func(r *Run) bool { return !r.fixes(f.Name) || f.get(r) == u.given.get(f.Name) }) {
+	if anyRun(u.runs, func(r *Run) bool { return !isFixed(r, f.Name) || f.get(r) == u.given.get(f.Name) }) {
 		return nil
 	}
 	own := f.Name + " " + f.get(&u.runs[0])
@@ -214,7 +214,7 @@ var preventExtension = []string{"crash", "fault", "per-client", "workload", "dur
 
 // checkExtend rejects a value of extend that applies to no run.
 func (u usage) checkExtend() error {
-	if v := u.given.get("extend"); v != "" && v != extendNone && !anyRun(u.runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
+	if v := u.given.get("extend"); v != "" && v != extendNone && !anyRun(u.runs, func(r *Run) bool { return r.Length().ExtendsWarmup() || r.Length().ExtendsRequests() }) {
 		const format = "%s has no effect: want none (runs with faults, phases or a finite workload are never extended; duration and precision disable extending requests)"
 		return conflictf(append([]string{"extend"}, preventExtension...), format, v)
 	}
@@ -243,7 +243,7 @@ func (u usage) notes() (texts []string) {
 			switch r := &u.runs[j]; {
 			case f.usedIn(r):
 				with = append(with, r.Protocol)
-			case !r.fixes(f.Name):
+			case !isFixed(r, f.Name):
 				without = append(without, r.Protocol)
 			case !slices.Contains(u.given[f.Name].values, f.get(r)):
 				overridden = append(overridden, fmt.Sprintf("%s has no effect with protocol %s, which always has %s %s", u.given.describe(f.Name), r.Protocol, f.Name, f.get(r)))

@@ -28,7 +28,7 @@ func (r *Run) Validate() error { return validateRun(r, &workloadCache{}) }
 func validateRun(r *Run, cache *workloadCache) error {
 	v := validator{run: r}
 	v.protocol, _ = txnproto.ProtocolNamed(r.Protocol)
-	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, r.CheckClockRange} {
+	for _, check := range []func() error{v.checkRegions, v.checkLimits, v.checkPeak, v.checkPhases, v.checkZones, v.checkOrderingZone, v.checkFaults, v.checkProtocol, v.checkPolicies, v.checkParts, v.checkClockRange} {
 		if err := check(); err != nil {
 			return err
 		}
@@ -60,7 +60,7 @@ func (v *validator) checkLimits() error {
 		return conflictf([]string{"max-virtual-time", "warmup"}, "%s is not longer than the warm-up: want more than %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Warmup))
 	case r.MaxVirtualTime < r.Duration:
 		return conflictf([]string{"max-virtual-time", "duration"}, "%s is shorter than the duration: want at least %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Duration))
-	case r.BackoffMax < r.Backoff && r.retryReads("backoff") && r.retryReads("backoff-max"):
+	case r.BackoffMax < r.Backoff && retryReads(r, "backoff") && retryReads(r, "backoff-max"):
 		return conflictOf([]string{"backoff", "backoff-max", "retry"},
 			message.ErrorIn("backoff-max", "%s is shorter than %v: want at least %s", units.Duration(r.BackoffMax), message.Name("backoff", ""), units.Duration(r.Backoff)))
 	case r.DataDir != "" && r.Replication != "raft":
@@ -75,7 +75,7 @@ func (v *validator) checkLimits() error {
 // counter of a sequenced protocol.
 func (v *validator) checkProtocol() error {
 	r, p := v.run, v.protocol
-	params, err := r.ProtocolParams()
+	params, err := r.Design().Params()
 	if err != nil {
 		return message.ErrorIn("param", "%w", err)
 	}
@@ -99,21 +99,23 @@ const ElectionBound = time.Minute
 
 func (v *validator) checkZones() (err error) {
 	if namesZones(v.run.Leaders) || namesZones(v.run.ClientZones) {
-		_, err = v.run.Zones()
+		_, err = v.run.Geography().Zones()
 	}
 	return err
 }
 
 // checkFaults validates the fault plan and the timeouts.
 func (v *validator) checkFaults() error {
-	if _, err := v.run.FaultPlan(); err != nil || !v.run.DetectsFailures() {
+	if _, err := v.run.Faults().Plan(); err != nil || !v.run.Faults().Detected() {
 		return err
 	}
-	return delaysOf(v.run).check(v.run.Timeouts())
+	return delaysOf(v.run).check(v.run.Faults().Timeouts())
 }
 
+func (v *validator) checkClockRange() error { return CheckClockRange(v.run) }
+
 // CheckClockRange checks that timestamps from clocks cannot overflow during the run.
-func (r *Run) CheckClockRange() error {
+func CheckClockRange(r *Run) error {
 	if p, ok := txnproto.ProtocolNamed(r.Protocol); !ok || r.Timestamps != client.FromClock || p.Draws == 0 {
 		return nil
 	}
@@ -148,11 +150,11 @@ func checkWorkload(r *Run) error {
 	case info.Clients > 0 && r.Clients != info.Clients:
 		return inapplicablef("clients", "workload", "%d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
 	}
-	set, err := r.NewWorkloads()
+	set, err := r.Traffic().NewWorkloads()
 	if err == nil {
-		err = checkWorkloadUse(new(r.atStart()), set)
+		err = checkWorkloadUse(new(atStart(r)), set)
 	}
-	if err == nil && r.changesOverTime() {
+	if err == nil && changesOverTime(r) {
 		err = checkPhaseInserts(r)
 	}
 	if c, ok := errors.AsType[*workloads.Clash](err); ok {
@@ -172,7 +174,7 @@ func checkWorkloadUse(r *Run, set *phases.Set) error {
 		}
 	}
 	w := set.Main()
-	if _, err := r.Priorities(w); err != nil {
+	if _, err := r.Traffic().Priorities(w); err != nil {
 		return err
 	}
 	if err := checkDeadlines(r, w); err != nil || !r.DedicatedClients {

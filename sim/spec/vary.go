@@ -61,24 +61,24 @@ func (a assignments) narrowedTo(r *Run) assignments {
 		if f, err := fieldNamed(setting); err != nil || f.About || len(entry.values) < 2 {
 			continue
 		}
-		at := slices.IndexFunc(entry.values, func(value string) bool { return r.has(Change{setting, name, value}) })
+		at := slices.IndexFunc(entry.values, func(value string) bool { return hasChange(r, Change{setting, name, value}) })
 		entry.values = []string{entry.values[max(at, 0)]} // if r has none of the values, it ignores the setting
 		one[key] = entry
 	}
 	return one
 }
 
-// has reports whether the run already has the value of a change.
-func (r *Run) has(c Change) bool {
+// hasChange reports whether the run already has the value of a change.
+func hasChange(r *Run, c Change) bool {
 	if c.Param != "" {
-		return r.valueAt(c.Setting+"."+c.Param) == c.Value
+		return valueAt(r, c.Setting+"."+c.Param) == c.Value
 	}
 	changed := r.Clone()
 	return changed.Set(c.Setting, c.Value) == nil && changed.Get(c.Setting) == r.Get(c.Setting)
 }
 
 // valueAt returns the run's value for a key of assignments.
-func (r *Run) valueAt(key string) string {
+func valueAt(r *Run, key string) string {
 	switch setting, name, _ := strings.Cut(key, "."); setting {
 	case "param":
 		full, _ := policies.FindParam(r.Policies().Owners(), name)

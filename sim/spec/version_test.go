@@ -146,7 +146,7 @@ func TestFormerDefaultsAreAccepted(t *testing.T) {
 				f, _ := fieldNamed(d.setting)
 				// Without a protocol's name, queue also selects the granting policy of 2pl.
 				reaches2PL := anyRun(runs, func(r *Run) bool { return r.Param["2pl.queue"] != "" })
-				unused := isParam && !reaches2PL || !isParam && d.value != f.Default && !anyRun(runs, func(r *Run) bool { return f.usedIn(r) || r.fixes(f.Name) })
+				unused := isParam && !reaches2PL || !isParam && d.value != f.Default && !anyRun(runs, func(r *Run) bool { return f.usedIn(r) || isFixed(r, f.Name) })
 				if unused && !strings.Contains(strings.Join(s.Notes(), "\n"), "a former default, has no effect") {
 					t.Errorf("%s %s: notes %q", others, flag, s.Notes())
 				}

@@ -142,7 +142,7 @@ func (n *notes) warnOfClassSkew(runs []Run) {
 		if !strings.Contains(strings.ToLower(r.WorkloadParam["classes"]), "theta") { // spares most runs the workload
 			return false
 		}
-		w, _ := r.NewWorkload() // The validator reports an invalid workload.
+		w, _ := r.Traffic().NewWorkload() // The validator reports an invalid workload.
 		mix, ok := w.(interface{ OverridesSkew() bool })
 		return ok && mix.OverridesSkew()
 	}

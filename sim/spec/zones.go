@@ -66,69 +66,8 @@ func checkRepeatedZone(setting string, list zones.List) error {
 	return nil
 }
 
-// Zones returns the zones of the run's nodes, leaders and clients.
-func (r *Run) Zones() (*zones.Layout, error) {
-	net, err := netsim.Preset(r.Network, 1)
-	if err != nil {
-		return nil, err
-	}
-	l := &zones.Layout{Names: net.Zones, Nodes: r.Machines}
-	if r.Followers != followersNext && r.Leaders != byNode {
-		l.RoundTrip = roundTrips(&net)
-	}
-	is := func(keyword string) bool { return r.Leaders == keyword && !slices.Contains(l.Names, keyword) }
-	if l.IgnoreZones = is(byNode); !l.IgnoreZones && !is(nearClients) && namesZones(r.Leaders) {
-		if l.Leaders, err = findZones("leaders", zones.ParseList(r.Leaders), l.Names); err != nil {
-			return nil, err
-		}
-	}
-	for _, z := range l.Leaders {
-		if z >= r.Machines {
-			var hint message.Message
-			if zones.IsMatrix(r.Network) {
-				hint = message.Sprintf(", or fewer zones, selected with %v", message.SettingValue("network", "FILE:ZONE+ZONE"))
-			}
-			return nil, conflictf([]string{"leaders", "machines"}, "zone %s has none of the %d nodes: want at least %d nodes%v",
-				l.Names[z], r.Machines, slices.Max(l.Leaders)+1, hint)
-		}
-	}
-	clients, err := parseClientZones(r.ClientZones, l.Names)
-	if err != nil {
-		return nil, err
-	}
-	if l.Clients, err = findZones(clientZonesName, clients, l.Names); err != nil {
-		return nil, err
-	}
-	if clients.Weights != nil {
-		l.Weighted = zones.Apportion(l.Clients, clients.Weights)
-	}
-	if is(nearClients) && !r.needsShardPerZone() && !r.FullyReplicated() {
-		l.Leaders = l.NearClients(r.Shards, roundTrips(&net))
-	}
-	return l, nil
-}
-
 func roundTrips(net *netsim.Config) func(a, b int) time.Duration {
 	return func(a, b int) time.Duration { return net.RoundTrip(netsim.Zone(a), netsim.Zone(b)) }
-}
-
-// PrimaryZones returns the best zones for the run's services, which go to the first of them; see zones.Layout.ServiceZones.
-// REQUIRES: Zones returns no error.
-func (r *Run) PrimaryZones() []int {
-	net, _ := netsim.Preset(r.Network, 1)
-	l, _ := r.Zones()
-	return l.ServiceZones(r.Shards, roundTrips(&net))
-}
-
-// ReportedZones returns the names of the zones that have clients. It returns nil
-// if the network has only one zone, or if the run is invalid.
-func (r *Run) ReportedZones() (list []string) {
-	if l, err := r.Zones(); err == nil && len(l.Names) > 1 {
-		for _, z := range l.ClientZones(r.Clients) {
-			list = append(list, l.Names[z])
-		}
-	}
-	return list
 }
 
 func namesZones(list string) bool { return list != "" && list != zones.Any && list != zones.All }

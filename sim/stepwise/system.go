@@ -140,8 +140,8 @@ func fixedSettings(p *txnproto.Protocol, params txnproto.Params) (*spec.Run, err
 
 // newSystemBench is NewBench with a system's commit protocol, services and source of timestamps.
 func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *systemTrace) (*Bench, error) {
-	atomicCommit, protocol := s.AtomicCommit(), r.protocol
-	if s.BuffersWrites() {
+	atomicCommit, protocol := s.Design().AtomicCommit(), r.protocol
+	if s.Design().BuffersWrites() {
 		protocol = commitpath.Buffered(protocol)
 	}
 	network := benchNetwork(commitwire.KindNames(atomicCommit))
@@ -167,7 +167,7 @@ func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *sy
 	}
 	config := nodes.Config{
 		Workload: r.workload, Protocol: &traced, Params: params, CommitProtocol: atomicCommit,
-		ReadPath: nodes.ReadPathNamed(s.ReadPath), BufferedWrites: s.BuffersWrites(), Oracle: oracle, Installs: trace,
+		ReadPath: nodes.ReadPathNamed(s.ReadPath), BufferedWrites: s.Design().BuffersWrites(), Oracle: oracle, Installs: trace,
 	}
 	if stamping.NodeClocks != nil {
 		config.ClockCommit = protocol.ClockCommit
@@ -185,7 +185,7 @@ func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *sy
 	}
 	b.Clients = client.New(r.loop, 1, r.workload, tappedCluster{b.Cluster, trace}, client.Config{
 		Clients: len(r.programs), PerClient: 1, Retry: retry, RPCTimeout: rpcTimeout, OneByOne: true,
-		Protocol: protocol, Commit: atomicCommit, Setting: &setting, Stamping: stamping, BufferWrites: s.BuffersWrites(),
+		Protocol: protocol, Commit: atomicCommit, Setting: &setting, Stamping: stamping, BufferWrites: s.Design().BuffersWrites(),
 		Observer: trace, Programs: trace, Recorder: r, Stamper: r.stamps,
 	})
 	b.Cluster.SetClients(tappedClients{b.Clients, trace})

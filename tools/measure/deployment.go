@@ -53,7 +53,7 @@ func (d *deployment) close() {
 
 // workloadOf makes the workload as the simulator does, so that both see the same requests.
 func workloadOf(run *spec.Run) (txnproto.Workload, error) {
-	w, err := run.NewWorkload()
+	w, err := run.Traffic().NewWorkload()
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ var etcdSystem = system{
 }
 
 func checkEtcd(run *spec.Run) error {
-	plan, err := run.FaultPlan()
+	plan, err := run.Faults().Plan()
 	if err != nil || len(plan) == 0 {
 		return err
 	}
@@ -43,7 +43,7 @@ func checkEtcd(run *spec.Run) error {
 	if f.At >= run.Duration {
 		return fmt.Errorf("fault: %s would not start: want a time before the end of the run, at %v", run.Fault, run.Duration)
 	}
-	if params, _ := run.ProtocolParams(); params.Choice("client") == "stm" {
+	if params, _ := run.Design().Params(); params.Choice("client") == "stm" {
 		return errors.New("fault: cannot be measured with etcd.client=stm, which never learns the outcome of a commit that fails: want etcd.client=txn")
 	}
 	return nil
@@ -129,7 +129,7 @@ func (c *etcdCluster) configure(dir string, n *network) error {
 		if err != nil {
 			return err
 		}
-		name, timeouts := txnproto.NodeID(i).String(), c.run.Timeouts()
+		name, timeouts := txnproto.NodeID(i).String(), c.run.Faults().Timeouts()
 		c.members = append(c.members, &etcdMember{
 			name: name, log: filepath.Join(dir, name+".log"), conn: conn, kv: clientv3.NewKVFromKVClient(pb.NewKVClient(conn), nil),
 			args: []string{

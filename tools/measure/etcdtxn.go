@@ -19,7 +19,7 @@ type etcdSession struct {
 }
 
 func (c *etcdCluster) connect(ctx context.Context, id txnproto.ClientID) (session, error) {
-	params, err := c.run.ProtocolParams()
+	params, err := c.run.Design().Params()
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func unchanged(key string, revision int64) clientv3.Cmp {
 func (s *txnSession) commit(id txnproto.TxnID) (int64, error) {
 	mark := strconv.FormatUint(uint64(id), 10)
 	var otherwise []clientv3.Op
-	if s.cluster.run.HasFaults() {
+	if s.cluster.run.Faults().Any() {
 		s.guards, s.puts = append(s.guards, unchanged(s.marker, s.markerRevision)), append(s.puts, clientv3.OpPut(s.marker, mark))
 		otherwise = append(otherwise, clientv3.OpGet(s.marker))
 	}
@@ -148,13 +148,13 @@ func (s *txnSession) commit(id txnproto.TxnID) (int64, error) {
 // and is reported as RPCTimeout.
 func (s *txnSession) send(guards []clientv3.Cmp, then, otherwise []clientv3.Op) (*clientv3.TxnResponse, error) {
 	ctx, run := s.ctx, s.cluster.run
-	if run.HasFaults() {
+	if run.Faults().Any() {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, run.Timeouts().RPC)
+		ctx, cancel = context.WithTimeout(ctx, run.Faults().Timeouts().RPC)
 		defer cancel()
 	}
 	response, err := s.leader.kv.Txn(ctx).If(guards...).Then(then...).Else(otherwise...).Commit()
-	if err == nil || !run.HasFaults() {
+	if err == nil || !run.Faults().Any() {
 		return response, err
 	}
 	leader, err := s.cluster.findLeader(s.ctx)

@@ -118,7 +118,7 @@ func TestOtherClients(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if r.Verdict.Failed() || r.Isolation.Transactions == 0 || r.Faulted() != run.HasFaults() || !run.HasFaults() && r.Aborts[reason] == 0 {
+			if r.Verdict.Failed() || r.Isolation.Transactions == 0 || r.Faulted() != run.Faults().Any() || !run.Faults().Any() && r.Aborts[reason] == 0 {
 				t.Errorf("%s %s, %d commits, aborts %v, availability %+v", r.Verdict, r.Why, r.Isolation.Transactions, r.Aborts, r.Availability)
 			}
 		})

@@ -59,7 +59,7 @@ const isolationParam = "default_transaction_isolation"
 const longestTimeout = 24 * 24 * time.Hour
 
 func lockPolicyOf(run *spec.Run) (lockPolicy, error) {
-	params, err := run.ProtocolParams()
+	params, err := run.Design().Params()
 	if err != nil {
 		return lockPolicy{}, err
 	}

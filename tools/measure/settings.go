@@ -138,7 +138,7 @@ func checkWorkload(run *spec.Run) error {
 // probeRun returns a calibration's run: some operations of one kind, under the protocol and on rows of
 // the size of another run.
 func (s *system) probeRun(like *spec.Run, operation string, ops int) (*spec.Run, error) {
-	w, err := like.NewWorkload()
+	w, err := like.Traffic().NewWorkload()
 	if err != nil {
 		return nil, err
 	}

@@ -79,7 +79,7 @@ func (s *study) text() string {
 		units.Time(int64(s.costs.overhead)), units.Time(int64(s.costs.cpu)), units.Time(int64(s.costs.fsync)))
 	metrics := []metric.Metric{result.ThroughputMetric.Metric, result.AbortRateMetric.Metric, result.P99Metric.Metric}
 	heads := []string{"", "txn/s", "abort rate", "p99 latency"}
-	if slices.ContainsFunc(s.pairs, func(p *pair) bool { return p.given.HasFaults() }) {
+	if slices.ContainsFunc(s.pairs, func(p *pair) bool { return p.given.Faults().Any() }) {
 		metrics, heads = append(metrics, result.KnownMetrics().MustParse("longest_outage")), append(heads, "longest gap")
 	}
 	groups := s.cells()

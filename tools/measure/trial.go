@@ -95,7 +95,7 @@ func (t *trial) serve(c *load.Client) (err error) {
 
 // injectFaults carries out the plan, which has at most one fault. A fault without a duration stays.
 func (t *trial) injectFaults(measuring context.Context) error {
-	plan, err := t.run.FaultPlan()
+	plan, err := t.run.Faults().Plan()
 	if err != nil || len(plan) == 0 || !pause(measuring, plan[0].At) {
 		return err
 	}

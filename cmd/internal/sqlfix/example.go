@@ -20,7 +20,7 @@ const maxInterleavings = 1000
 func conflictText(r *spec.Run, w *pgbench.Workload) string {
 	p := txnproto.MustProtocol(r.Protocol)
 	pinned := withSelectedServer(*r)
-	params, err := pinned.ProtocolParams()
+	params, err := pinned.Design().Params()
 	if err != nil || execmode.Of(p).NeedsAccessSet() {
 		return ""
 	}

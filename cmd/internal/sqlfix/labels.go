@@ -81,7 +81,7 @@ func fixNames(r *reports.Result) map[string]string {
 	if json.Unmarshal(r.Spec, &run) != nil {
 		return nil
 	}
-	w, err := run.NewWorkload()
+	w, err := run.Traffic().NewWorkload()
 	scripts, ok := w.(*pgbench.Workload)
 	if err != nil || !ok {
 		return nil

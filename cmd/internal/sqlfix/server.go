@@ -15,8 +15,8 @@ func withSelectedServer(r spec.Run) spec.Run {
 	if !registry.Is(registry.Protocol, r.Protocol, sql.InnoDB.Name) {
 		return r
 	}
-	params, err := r.ProtocolParams()
-	w, _ := r.NewWorkload()
+	params, err := r.Design().Params()
+	w, _ := r.Traffic().NewWorkload()
 	scripts, ok := w.(*pgbench.Workload)
 	if err != nil || !ok { // The run itself will report the error.
 		return r

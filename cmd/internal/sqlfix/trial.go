@@ -72,7 +72,7 @@ type Trial struct {
 
 // NewTrial prepares the fixes to try on a run.
 func NewTrial(r spec.Run) (*Trial, error) {
-	w, err := r.NewWorkload()
+	w, err := r.Traffic().NewWorkload()
 	if err != nil {
 		return nil, exit.Bad(err)
 	}
@@ -95,7 +95,7 @@ func NewTrial(r spec.Run) (*Trial, error) {
 	for _, c := range rewrites {
 		next := pinned.Clone()
 		next.WorkloadParam[pgbench.FilesName] = packWith(r.WorkloadParam[pgbench.FilesName], c.Scripts)
-		w, err := next.NewWorkload()
+		w, err := next.Traffic().NewWorkload()
 		if err != nil {
 			t.rejected = append(t.rejected, pgbench.RejectedCure{Name: c.Name, Reason: err.Error()})
 			continue

@@ -61,7 +61,7 @@ func isProtocolDefault(setting string, runs []spec.Run, results []*result.Result
 
 // impliedByProtocol reports whether a system fixes the setting, or it is the skew of clocks that are not used.
 func impliedByProtocol(r *spec.Run, setting string) bool {
-	return r.FixedSettings()[setting] != "" || setting == "clock-skew" && r.Get("timestamps") != "clock"
+	return r.Design().FixedSettings()[setting] != "" || setting == "clock-skew" && r.Get("timestamps") != "clock"
 }
 
 // Caveats words the caveats of conclusions about the same runs, which are shown with their failures. A caveat that depends on

@@ -30,9 +30,9 @@ func Horizon(runs []spec.Run) (horizon time.Duration) {
 		if phases := runs[i].Timetable().Periods; len(phases) > 1 {
 			horizon = max(horizon, phases[len(phases)-1].To)
 		}
-		if r := &runs[i]; r.HasFaults() {
-			plan, _ := r.FaultPlan() // The spec has validated it.
-			horizon = max(horizon, plan.End()+r.Timeouts().Recovery())
+		if r := &runs[i]; r.Faults().Any() {
+			plan, _ := r.Faults().Plan() // The spec has validated it.
+			horizon = max(horizon, plan.End()+r.Faults().Timeouts().Recovery())
 		}
 	}
 	return horizon

@@ -35,7 +35,7 @@ type Attempt struct {
 
 // DescribeRequest repeats a run until one of its requests has ended. The starts of its attempts are relative to from.
 func DescribeRequest(ctx context.Context, run spec.Run, id txnproto.RequestID, from time.Duration) (*Request, error) {
-	workload, err := run.NewWorkload()
+	workload, err := run.Traffic().NewWorkload()
 	if err != nil {
 		return nil, err
 	}

@@ -78,7 +78,7 @@ func (r *request) apply(ctx context.Context, e Edit) error {
 
 // newFault returns a fault that outlasts the longest wait for an election.
 func (r *request) newFault(kind string, node txnproto.NodeID, at time.Duration) (fault.Fault, error) {
-	plan, err := fault.Parse(fmt.Sprintf("%s:%v@%v+%v", kind, node, at, 2*r.run.Timeouts().Election))
+	plan, err := fault.Parse(fmt.Sprintf("%s:%v@%v+%v", kind, node, at, 2*r.run.Faults().Timeouts().Election))
 	if err != nil {
 		return fault.Fault{}, err
 	}

@@ -119,7 +119,7 @@ func (r *request) open() error {
 	if err := checkDrawable(&r.run); err != nil {
 		return err
 	}
-	r.plan, err = r.run.FaultPlan()
+	r.plan, err = r.run.Faults().Plan()
 	r.plan.Sort()
 	return err
 }
@@ -165,8 +165,8 @@ func (r *request) setPlan(plan fault.Plan) error {
 
 // recoveredAt returns a round time by which the cluster should be back to normal after a fault of plan that ends at end.
 func (r *request) recoveredAt(end time.Duration, plan fault.Plan) time.Duration {
-	election := r.run.Timeouts().Election
-	if len(plan) > 1 || r.run.CopiesOfShard() < 3 {
+	election := r.run.Faults().Timeouts().Election
+	if len(plan) > 1 || r.run.Geography().ReplicasOfShard() < 3 {
 		end += 2 * election // A shard may have had no majority, and can elect a leader only now.
 	}
 	return (end + election/2).Truncate(time.Second) + time.Second

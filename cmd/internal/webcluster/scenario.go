@@ -78,7 +78,7 @@ func (s *scenario) fits(replicas int) bool {
 
 func (r *request) question() string {
 	switch {
-	case r.scenario != nil && (r.scenario.kind != "" || r.run.CopiesOfShard() > 1): // That without a fault asks about replicas.
+	case r.scenario != nil && (r.scenario.kind != "" || r.run.Geography().ReplicasOfShard() > 1): // That without a fault asks about replicas.
 		return r.scenario.question
 	case len(r.plan) == 0:
 		return "What happens to a transaction while no node fails?"

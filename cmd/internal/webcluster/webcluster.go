@@ -96,7 +96,7 @@ func show(ctx context.Context, address string, edit *Edit) (*View, error) {
 func (r *request) view(h *history, followed *transaction) *View {
 	v := &View{
 		Command: r.command(), Warnings: r.warnings(h), Question: r.question(), Duration: h.End,
-		Setup:   Setup{Protocol: r.run.Protocol, Commit: r.run.AtomicCommit().Name, Nodes: h.Nodes, Replicas: len(h.Replicas[0])},
+		Setup:   Setup{Protocol: r.run.Protocol, Commit: r.run.Design().AtomicCommit().Name, Nodes: h.Nodes, Replicas: len(h.Replicas[0])},
 		Commits: commitRates(h), Shards: leaders(h), Faults: describeFaults(h, r.plan), Transactions: transactions(h),
 		Answer: []Phrase{{Text: "No transaction begins in this run."}},
 	}

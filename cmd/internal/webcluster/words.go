@@ -77,7 +77,7 @@ func (h *history) keyNames(keys []txnproto.Key) string {
 // holdsLocks reports whether the run's controller locks a transaction's writes until it knows the outcome.
 func holdsLocks(run *spec.Run) bool {
 	p := txnproto.MustProtocol(run.Protocol)
-	if params, err := run.ProtocolParams(); err == nil {
+	if params, err := run.Design().Params(); err == nil {
 		p = p.Under(params)
 	}
 	return p.Family == txnproto.FamilyLocking && !execmode.ReleasesEarly(p)

@@ -115,7 +115,7 @@ func (l *timelineLinks) narrow(runs []*spec.Run, seeded *reports.Result) []webli
 			fields = with(fields, name, strings.Split(strings.Join(values, ""), "\n")...) // A parameter has a line of its own.
 		}
 	}
-	if runs[0].PoolsSeeds() { // A single seed would otherwise get a longer run.
+	if runs[0].Length().PoolsSeeds() { // A single seed would otherwise get a longer run.
 		fields = with(fields, "run-length", runs[0].RunLength)
 	}
 	if !slices.ContainsFunc(runs, func(r *spec.Run) bool { return r.Replication != "raft" || !sim.HasExactModel(r) }) {

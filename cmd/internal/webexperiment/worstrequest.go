@@ -82,7 +82,7 @@ func describeVictim(ctx context.Context, v victim, _ webapi.Progress) (*timeline
 
 // findRequest repeats the whole run, and returns the slowest request of the victim's class.
 func (v *victim) findRequest(ctx context.Context, run spec.Run) (txnproto.RequestID, error) {
-	workload, err := run.NewWorkload()
+	workload, err := run.Traffic().NewWorkload()
 	if err != nil {
 		return 0, err
 	}

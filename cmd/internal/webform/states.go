@@ -79,7 +79,7 @@ func statesOf(runs []spec.Run) map[string]State {
 // cannot be typed, is described in parentheses.
 func defaultIn(runs []spec.Run, f *spec.Field) string {
 	values := valuesIn(runs, f.Name)
-	extends := map[string]func(*spec.Run) bool{"warmup": (*spec.Run).ExtendsWarmup, "requests": (*spec.Run).ExtendsRequests}[f.Name]
+	extends := map[string]func(*spec.Run) bool{"warmup": func(r *spec.Run) bool { return r.Length().ExtendsWarmup() }, "requests": func(r *spec.Run) bool { return r.Length().ExtendsRequests() }}[f.Name]
 	switch {
 	case f.Kind == spec.KindMap:
 		return "(not set)"

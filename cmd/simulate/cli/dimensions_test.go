@@ -26,7 +26,7 @@ func linear(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, erro
 		return nil, err
 	}
 	throughput := 100 * float64(r.Clients)
-	for _, faster := range []bool{r.Pipeline, r.BuffersWrites(), r.Commit == "parallel"} {
+	for _, faster := range []bool{r.Pipeline, r.Design().BuffersWrites(), r.Commit == "parallel"} {
 		if faster {
 			throughput *= 2
 		}

@@ -146,7 +146,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 			return err
 		}
 	}
-	workload, err := run.NewWorkload()
+	workload, err := run.Traffic().NewWorkload()
 	if err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ const maxRequestEvents = 100_000
 // replayRequest records the request of life. If the run has faults, it also returns the request's events.
 func replayRequest(ctx context.Context, e *executor, run spec.Run, life *timeline.Life) (*reports.Result, *runevent.Recording, error) {
 	recorder, keeper := runevent.NewRequestRecorder(maxRequestEvents, life.Request), timeline.Keeper(life)
-	if run.HasFaults() {
+	if run.Faults().Any() {
 		ctx, keeper = runevent.NewContext(ctx, recorder), wholeRun{life}
 	}
 	result, err := e.replay(ctx, run, keeper)

@@ -64,7 +64,7 @@ func protocolItems() []item {
 
 // fixedFlags returns the settings that a system fixes under its default parameters, as flags.
 func fixedFlags(p *txnproto.Protocol) string {
-	fixed := (&spec.Run{Protocol: p.Name}).FixedSettings()
+	fixed := (&spec.Run{Protocol: p.Name}).Design().FixedSettings()
 	delete(fixed, "commit") // Every system has its own commit protocol.
 	var flags []string
 	for _, name := range slices.Sorted(maps.Keys(fixed)) {

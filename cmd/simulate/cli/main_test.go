@@ -76,7 +76,7 @@ func fakeResult(r spec.Run, v reports.Verdict) *reports.Result {
 // brief simulates a short version of r, for tests that do not depend on the measurements.
 func brief(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 	short := r.Clone()
-	if short.FiniteRequests() == 0 {
+	if short.Length().FiniteRequests() == 0 {
 		if err := short.Set("extend", "none"); err != nil {
 			return nil, err
 		}

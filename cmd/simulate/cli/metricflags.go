@@ -188,26 +188,26 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 		phases: phases,
 		zones: func() (all []string) {
 			for i := range runs {
-				all = append(all, runs[i].ReportedZones()...)
+				all = append(all, runs[i].Geography().ReportedZones()...)
 			}
 			return all
 		},
 		deadline: search.AnyDeadline(runs...),
-		finite:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.FiniteRequests() > 0 && r.Warmup == 0 }),
-		faults:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }),
-		baseline: slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.HasFaults() }),
+		finite:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Length().FiniteRequests() > 0 && r.Warmup == 0 }),
+		faults:   slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Faults().Any() }),
+		baseline: slices.ContainsFunc(runs, func(r spec.Run) bool { return !r.Faults().Any() }),
 		classes: func() (all []string) {
 			var seen []*spec.Run
 			for i := range runs {
 				r := &runs[i]
-				all = append(all, r.ReportedLocalities()...)
+				all = append(all, r.Geography().ReportedLocalities()...)
 				if slices.ContainsFunc(seen, func(o *spec.Run) bool {
 					return o.Workload == r.Workload && maps.Equal(o.WorkloadParam, r.WorkloadParam)
 				}) {
 					continue
 				}
 				seen = append(seen, r)
-				if w, err := r.NewWorkload(); err == nil { // Expand has already reported any error.
+				if w, err := r.Traffic().NewWorkload(); err == nil { // Expand has already reported any error.
 					all = append(all, w.Classes()...)
 				}
 			}

@@ -39,7 +39,7 @@ func TestFixesDoNotPoolSeeds(t *testing.T) {
 	if err := s.Set("seed", "1..3"); err != nil {
 		t.Fatal(err)
 	}
-	if runs, err := expandUnpooled(s); err != nil || runs[0].PoolsSeeds() {
+	if runs, err := expandUnpooled(s); err != nil || runs[0].Length().PoolsSeeds() {
 		t.Errorf("pooled, or %v", err)
 	}
 }

@@ -138,4 +138,6 @@ func (f *chartsFlag) Set(s string) error {
 // Type implements pflag.Value.
 func (f *chartsFlag) Type() string { return "names" }
 
-func (f *chartsFlag) allowed() string { return "one or more of " + strings.Join(settingtable.FigureKinds, ", ") }
+func (f *chartsFlag) allowed() string {
+	return "one or more of " + strings.Join(settingtable.FigureKinds, ", ")
+}

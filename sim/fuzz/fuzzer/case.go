@@ -61,7 +61,7 @@ func (c Case) Run() (spec.Run, error) {
 	if err != nil {
 		return r, err
 	}
-	timeouts := r.Timeouts()
+	timeouts := r.Faults().Timeouts()
 	if length != nil {
 		r.Duration = cmp.Or(c.length, c.duration(timeouts))
 	}
@@ -74,7 +74,7 @@ func (c Case) Run() (spec.Run, error) {
 	if jumps.Lag() >= timeouts.ClockMargin() {
 		return r, fmt.Errorf("the clock jumps %v make leases unsafe", jumps)
 	}
-	if bound, ok := r.ClockBound(); ok && r.ClockSkew+jumps.Lag() > bound {
+	if bound, ok := r.Design().ClockBound(); ok && r.ClockSkew+jumps.Lag() > bound {
 		return r, fmt.Errorf("clocks can be off by %s, but %s assumes at most %s", units.Duration(r.ClockSkew+jumps.Lag()), r.Protocol, units.Duration(bound))
 	}
 	if c.plan.HasFailures() && r.Bandwidth > 0 && event.TransferTime(largestReply(&r), r.Bandwidth) > timeouts.RPC {
@@ -114,7 +114,7 @@ func largestReply(r *spec.Run) int64 {
 	if r.Workload != "ycsb" {
 		return 0
 	}
-	w, err := r.NewWorkload()
+	w, err := r.Traffic().NewWorkload()
 	if err != nil {
 		return 0 // Expand has reported it
 	}
@@ -147,7 +147,7 @@ func checkSound(r *spec.Run) error {
 	if err != nil {
 		return err
 	}
-	params, err := r.ProtocolParams()
+	params, err := r.Design().Params()
 	if err != nil {
 		return err
 	}

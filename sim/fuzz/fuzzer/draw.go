@@ -243,7 +243,7 @@ func (d *drawer) drawTiming() spec.Timeouts {
 			f, _ := fieldNamed(name)
 			d.draw(name, "", d.adapt(name, ruleOfSetting(f)))
 		}
-		if d.election = d.run.Timeouts().Election; name == "election-timeout" {
+		if d.election = d.run.Faults().Timeouts().Election; name == "election-timeout" {
 			d.drawFullReplication()
 		}
 	}
@@ -252,7 +252,7 @@ func (d *drawer) drawTiming() spec.Timeouts {
 			d.draw(f.Name, "", d.adapt(f.Name, ruleOfSetting(f)))
 		}
 	}
-	return d.run.Timeouts()
+	return d.run.Faults().Timeouts()
 }
 
 // drawer builds a case one valid step at a time.
@@ -373,7 +373,7 @@ func (d *drawer) drawWorkload() error {
 		}
 		r := d.run
 		var incompatible *parts.IncompatibleError
-		if r.Workload = w.Name; checkSound(&r) == nil && (len(d.Parts) == 0 && !r.FullyReplicated() || !errors.As(r.Validate(), &incompatible)) {
+		if r.Workload = w.Name; checkSound(&r) == nil && (len(d.Parts) == 0 && !r.Geography().FullyReplicated() || !errors.As(r.Validate(), &incompatible)) {
 			names = append(names, slices.Repeat([]string{w.Name}, weight)...)
 		}
 	}
@@ -399,19 +399,19 @@ func ownParams(w workloads.Info) []txnproto.Param {
 // drawPlan uses a random subset of the fault kinds. Such swarm testing (Groce et al., ISSTA 2012)
 // makes plans that repeat a few kinds as likely as plans that mix many.
 func (d *drawer) drawPlan(timeouts spec.Timeouts) bool {
-	shape := d.run.FaultShape()
+	shape := d.run.Faults().Shape()
 	lengths := horizons
 	if d.ordinary {
 		lengths = ordinaryHorizons
 	}
 	bounds := fault.Bounds{Horizon: pick(d.random, lengths) * timeouts.Election, ClockJump: timeouts.ClockMargin()}
-	if bound, ok := d.run.ClockBound(); ok {
+	if bound, ok := d.run.Design().ClockBound(); ok {
 		bounds.ClockJump = min(bounds.ClockJump, bound-d.run.ClockSkew+1)
 	}
 	for range planRedraws {
 		kinds := slices.DeleteFunc(slices.Clone(d.Kinds), func(k *fault.Kind) bool {
 			switch {
-			case k.StopsNodes() && d.run.FullyReplicated():
+			case k.StopsNodes() && d.run.Geography().FullyReplicated():
 				return true
 			case causesFailover(k):
 				return intn(d.random, 2) > 0
@@ -424,7 +424,7 @@ func (d *drawer) drawPlan(timeouts spec.Timeouts) bool {
 			d.scale(&plan[i])
 		}
 		d.makePermanent(plan, shape)
-		if d.run.Leaderless() {
+		if d.run.Design().Leaderless() {
 			plan = withoutRecovery(plan, shape)
 		}
 		if len(plan) > 0 {
@@ -490,7 +490,7 @@ func (d *drawer) drawLoad() {
 	if d.testsCommit() {
 		budget = slices.Max(requestBudgets)
 	}
-	requests := cmp.Or(d.run.FiniteRequests(), d.shortened(budget))
+	requests := cmp.Or(d.run.Length().FiniteRequests(), d.shortened(budget))
 	d.pace(d.run.Duration / time.Duration(requests))
 }
 

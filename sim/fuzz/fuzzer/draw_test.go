@@ -76,7 +76,7 @@ func checkCases(t *testing.T, n int) map[string]bool {
 			t.Fatalf("case %d: %v", i, err)
 		}
 		r, err := c.Run()
-		recovers := r.Duration >= c.plan.End()+r.Timeouts().Recovery()*9/10
+		recovers := r.Duration >= c.plan.End()+r.Faults().Timeouts().Recovery()*9/10
 		bounded := r.Requests > 0 || r.HasPhases() && (r.Rate > 0 || r.Think.Mean() > 0) // in its number of requests
 		if err != nil || len(c.plan) > maxFaults || c.plan.HasFailures() && !recovers || !c.plan.HasFailures() && !bounded {
 			t.Fatalf("case %d: %s: %v", i, r.Command(), err)

@@ -61,7 +61,7 @@ func TestShrinkingWithoutFaults(t *testing.T) {
 // one other seed shows once the other faults are gone.
 func TestShrinkingTriesOtherSeeds(t *testing.T) {
 	engine := verdicts(func(r *spec.Run) reports.Verdict {
-		plan, _ := r.FaultPlan()
+		plan, _ := r.Faults().Plan()
 		pause := slices.ContainsFunc(plan, func(f fault.Fault) bool { return f.Kind.Name == "pause" && f.Duration >= 100*time.Millisecond })
 		if pause && r.Shards >= 2 && (len(plan) == 3 || r.Seed == 4) {
 			return reports.VerdictIsolation
@@ -102,7 +102,7 @@ func TestLackOfProgress(t *testing.T) {
 			switch {
 			case isAlone(r):
 				return ok
-			case !r.HasFaults():
+			case !r.Faults().Any():
 				return c.control
 			case r.Duration > 10*time.Second:
 				return c.longer
@@ -125,7 +125,7 @@ func TestLivelockAfterAStallIsContention(t *testing.T) {
 	for verdict, want := range map[reports.Verdict]excuse{reports.VerdictLivelocked: contention, reports.VerdictStalled: noExcuse} {
 		engine := pool.Engine(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 			switch {
-			case r.HasFaults():
+			case r.Faults().Any():
 				progress := result.Check{Name: "progress", Status: result.CheckFailed, Verdict: verdict}
 				return &reports.Result{Verdict: reports.VerdictStalled, Why: "no leader", Checks: []result.Check{progress}}, nil
 			case r.Rate > 0:
@@ -141,7 +141,7 @@ func TestLivelockAfterAStallIsContention(t *testing.T) {
 }
 
 // isAlone reports whether r is the control run of judge.alone.
-func isAlone(r *spec.Run) bool { return r.Clients == 1 && !r.HasFaults() }
+func isAlone(r *spec.Run) bool { return r.Clients == 1 && !r.Faults().Any() }
 
 func TestProtocolThatNeverCommitsFails(t *testing.T) {
 	// With a deadline, the case itself makes progress by giving up.

@@ -101,7 +101,7 @@ var withoutScans = strings.NewReplacer("read=0.3,scan=0.2", "read=0.5", "read=0.
 // while it has much work in progress.
 func (d *drawer) withLeaderChanges(requests int) (_ Case, err error) {
 	kind := "kill"
-	if d.run.FullyReplicated() || d.run.Leaderless() { // Its nodes cannot restart.
+	if d.run.Geography().FullyReplicated() || d.run.Design().Leaderless() { // Its nodes cannot restart.
 		kind = "pause"
 	}
 	var faults []string

@@ -24,10 +24,10 @@ func TestLargeCasesFitEveryProtocol(t *testing.T) {
 				t.Fatalf("%s: %v", p.Name, err)
 			}
 			r, err := c.Run()
-			if err != nil || r.Clients < 32 || !strings.Contains(r.Get("classes"), "scan=") || r.HasFaults() != (n == 3) {
+			if err != nil || r.Clients < 32 || !strings.Contains(r.Get("classes"), "scan=") || r.Faults().Any() != (n == 3) {
 				t.Errorf("case %d: %s: %v", n, r.Command(), err)
 			}
-			if !r.HasFaults() {
+			if !r.Faults().Any() {
 				requests += int(r.Requests)
 			}
 		}

@@ -23,7 +23,7 @@ func TestOrdinaryCasesResembleTheRunsOfUsers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		election := r.Timeouts().Election
+		election := r.Faults().Timeouts().Election
 		early := slices.ContainsFunc(c.plan, func(f fault.Fault) bool { return f.Kind != fault.Surge && f.At < election/2 })
 		if r.Clients < 24 || !c.plan.HasFailures() || early || r.Duration < c.plan.End()+2*election {
 			t.Errorf("case %d: want tens of clients, and traffic before and after a fault: %s", n, r.Command())
@@ -57,7 +57,7 @@ func TestOrdinaryCasesWithoutFaults(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r, err := c.Run(); err != nil || r.HasFaults() || r.Clients < 24 || r.Requests < 300 {
+		if r, err := c.Run(); err != nil || r.Faults().Any() || r.Clients < 24 || r.Requests < 300 {
 			t.Errorf("case %d: %s: %v", n, r.Command(), err)
 		}
 	}

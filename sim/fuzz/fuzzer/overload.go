@@ -65,7 +65,7 @@ func (d *drawer) drawSurge() {
 // drawDeadline gives all classes one deadline, or each its own or none.
 func (d *drawer) drawDeadline() {
 	value := d.drawTimeLimit()
-	if w, err := d.run.NewWorkload(); err == nil && len(w.Classes()) > 1 && intn(d.random, 2) == 0 {
+	if w, err := d.run.Traffic().NewWorkload(); err == nil && len(w.Classes()) > 1 && intn(d.random, 2) == 0 {
 		terms := slices.Clone(w.Classes())
 		for i := range terms {
 			terms[i] += "=" + pick(d.random, []string{value, d.drawTimeLimit(), d.drawTimeLimit(), "0"})

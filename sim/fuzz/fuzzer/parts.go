@@ -57,7 +57,7 @@ func (s Space) combinations(protocols []string) (runs []spec.Run, notes []string
 	runs = slices.DeleteFunc(runs, func(r spec.Run) bool { // a system may have parts of its own
 		return slices.ContainsFunc(parts.All, func(part string) bool {
 			wanted := s.Parts[part]
-			return wanted != "" && r.FixedSettings()[part] != "" && !slices.Contains(strings.Split(wanted, ","), r.Get(part))
+			return wanted != "" && r.Design().FixedSettings()[part] != "" && !slices.Contains(strings.Split(wanted, ","), r.Get(part))
 		})
 	})
 	return runs, sweep.Notes(), err
@@ -106,7 +106,7 @@ func (d *drawer) aimAtCommits(t spec.Timeouts) {
 	if len(kinds) == 0 {
 		return
 	}
-	shape := d.run.FaultShape()
+	shape := d.run.Faults().Shape()
 	f := fault.Fault{
 		Kind: pick(d.random, kinds), A: fault.Side{{Role: fault.RoleLeader, Index: intn(d.random, shape.Shards)}},
 		At:       (t.Election/2 + t.Election*time.Duration(intn(d.random, 100))/100).Round(time.Millisecond),

@@ -59,7 +59,7 @@ func (d *drawer) drawPhaseChange() string {
 	case kind == 1:
 		return fmt.Sprint("clients=", max(1, int(float64(d.run.Clients)*factor)))
 	case kind == 2:
-		w, _ := d.run.NewWorkload() // the run is valid
+		w, _ := d.run.Traffic().NewWorkload() // the run is valid
 		return fmt.Sprint("weight.", pick(d.random, w.Classes()), "=", pick(d.random, []int{0, 100}))
 	default:
 		return pick(d.random, slices.DeleteFunc(slices.Clone(phaseChanges), func(change string) bool {

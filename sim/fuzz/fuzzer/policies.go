@@ -50,7 +50,7 @@ func (d *drawer) drawAdmission() {
 	}
 	d.draw("mpl", "", limits.withChance(0.7).forThisKind())
 	// A protocol that has priorities starves the lower classes of locks by design.
-	if w, err := d.run.NewWorkload(); err == nil && len(w.Classes()) > 1 && !txnproto.MustProtocol(d.run.Protocol).Priorities {
+	if w, err := d.run.Traffic().NewWorkload(); err == nil && len(w.Classes()) > 1 && !txnproto.MustProtocol(d.run.Protocol).Priorities {
 		d.adopt(d.c.with(setting{name: "priority", value: pick(d.random, w.Classes()) + "=1"}))
 	}
 }

@@ -17,7 +17,7 @@ const optionalCopiesOdds = 3
 // lets the logs of the regions arrive in very different orders.
 func (d *drawer) drawFullReplication() {
 	p := txnproto.MustProtocol(d.run.Protocol)
-	if p.NewReplica == nil || !d.run.FullyReplicated() && (d.testsCommit() || intn(d.random, optionalCopiesOdds) > 0) {
+	if p.NewReplica == nil || !d.run.Geography().FullyReplicated() && (d.testsCommit() || intn(d.random, optionalCopiesOdds) > 0) {
 		return
 	}
 	regions := pick(d.random, []int{1, 2, 2, 3, 3, 3, 4})

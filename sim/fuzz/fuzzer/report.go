@@ -73,7 +73,7 @@ func (r *Report) add(number int, o outcome) {
 	if !o.run.PageIO.IsZero() {
 		r.parts["page I/O"]++
 	}
-	plan, _ := o.run.FaultPlan() // the run is valid
+	plan, _ := o.run.Faults().Plan() // the run is valid
 	r.replication[o.run.Replication]++
 	if len(plan) == 0 {
 		r.faults[fault.None]++

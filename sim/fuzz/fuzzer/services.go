@@ -10,7 +10,7 @@ import (
 // isElected reports whether t is a service that a standby can take over, so that the cluster can live without it.
 func (d *drawer) isElected(t fault.Target) bool {
 	elected := func(s commit.ServiceType) bool { return s.Name == t.Name && s.Failover == commit.Elected }
-	return t.Role == fault.RoleService && (t.Name == fault.Oracle || slices.ContainsFunc(d.run.Services(), elected))
+	return t.Role == fault.RoleService && (t.Name == fault.Oracle || slices.ContainsFunc(d.run.Design().Services(), elected))
 }
 
 // drawServiceFailover sometimes removes the standbys, unless the plan takes a service away for good.

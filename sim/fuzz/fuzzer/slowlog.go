@@ -18,7 +18,7 @@ const (
 // reads. It draws from a stream of its own, so the other cases do not depend on it.
 func (d *drawer) aimAtSlowLog() {
 	own := d.c.seed.Stream("fuzz slow log")
-	if d.ordinary || d.run.MaxStaleness() == 0 || d.run.Fsync.Mean() >= slowSync || intn(own, slowLogOdds) > 0 {
+	if d.ordinary || d.run.Design().MaxStaleness() == 0 || d.run.Fsync.Mean() >= slowSync || intn(own, slowLogOdds) > 0 {
 		return
 	}
 	if d.faultFree {
@@ -32,7 +32,7 @@ func (d *drawer) aimAtSlowLog() {
 		panic(err) // the fault is well formed
 	}
 	d.scale(&plan[0])
-	if plan = append(plan, d.c.plan[:min(len(d.c.plan), maxFaults-1)]...); slices.Contains(d.Kinds, plan[0].Kind) && plan.Check(d.run.FaultShape()) == nil {
+	if plan = append(plan, d.c.plan[:min(len(d.c.plan), maxFaults-1)]...); slices.Contains(d.Kinds, plan[0].Kind) && plan.Check(d.run.Faults().Shape()) == nil {
 		d.try(setting{name: "staleness", value: brief(d.election / 20)})
 		d.c.plan = plan
 		d.c.plan.Sort()

@@ -20,7 +20,7 @@ const splitBrainOdds = 6
 //
 // The workload mostly reads, because a client that writes at the old leader blocks there.
 func (d *drawer) aimAtSplitBrain(t spec.Timeouts) {
-	shape := d.run.FaultShape()
+	shape := d.run.Faults().Shape()
 	partitions := slices.ContainsFunc(d.Kinds, func(k *fault.Kind) bool { return k.Name == "partition" })
 	if intn(d.random, splitBrainOdds) > 0 || !partitions || shape.Replicas < 3 ||
 		!d.try(setting{name: "classes", value: "reader:6:ops=1,read=1;writer:1:ops=1,rmw=1"}) {

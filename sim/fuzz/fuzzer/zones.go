@@ -13,7 +13,7 @@ const nearZones = " rtt:a=0.1/1/2;b=1.2/0.1/0.5;c=2/0.5/0.1 rtt:a=0.1/1;b=1/0.1"
 
 // drawZones places leaders and clients in some of the network's zones, if it has several.
 func (d *drawer) drawZones() {
-	layout, err := d.run.Zones()
+	layout, err := d.run.Geography().Zones()
 	if err != nil || len(layout.Names) < 2 {
 		return
 	}
@@ -36,7 +36,7 @@ func (d *drawer) drawZones() {
 // own, so the other cases do not depend on it.
 func (d *drawer) drawHomes() {
 	own := d.c.seed.Stream("fuzz homes")
-	layout, err := d.run.Zones()
+	layout, err := d.run.Geography().Zones()
 	if err != nil || len(layout.Names) < 2 || intn(own, 2) == 0 {
 		return
 	}
@@ -55,7 +55,7 @@ func (d *drawer) drawHomes() {
 // drawDelayAndWeights lengthens the links between zones, and gives weights to the zones of the clients. It
 // comes near the end of a case, so it does not affect the earlier draws.
 func (d *drawer) drawDelayAndWeights() {
-	list := d.run.ReportedZones()
+	list := d.run.Geography().ReportedZones()
 	if list == nil {
 		return
 	}

@@ -65,7 +65,7 @@ func openRequests(r *spec.Run) int64 {
 	if r.Rate > 0 || !allStart {
 		return 0
 	}
-	return int64(min(r.Clients, cmp.Or(r.FiniteRequests(), r.Clients)))
+	return int64(min(r.Clients, cmp.Or(r.Length().FiniteRequests(), r.Clients)))
 }
 
 // minOps is how many operations every request holds. Only ycsb generates them in advance.
@@ -73,7 +73,7 @@ func minOps(r *spec.Run) int64 {
 	if r.Workload != "ycsb" {
 		return 0
 	}
-	w, _ := r.NewWorkload() // validation reports the error
+	w, _ := r.Traffic().NewWorkload() // validation reports the error
 	if w, ok := w.(interface{ MinOps() int }); ok {
 		return int64(w.MinOps())
 	}

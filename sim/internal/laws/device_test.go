@@ -33,7 +33,7 @@ func slowerDevice(t *trial) {
 	parts := device.parts
 	// Shards that execute buffered writes force their pages afterwards, in parallel. A slower CPU staggers those page
 	// writes, so that fewer of them overlap.
-	if device.setting == "cpu-op" && r.Shards > 1 && r.BuffersWrites() && r.Get("page-writes") == "commit" {
+	if device.setting == "cpu-op" && r.Shards > 1 && r.Design().BuffersWrites() && r.Get("page-writes") == "commit" {
 		parts = append(slices.Clone(parts), wire.PartDataDisk)
 	}
 	// Calvin's epoch ends when the batches of all sequencers have arrived, and the wait for it counts as a lock wait.

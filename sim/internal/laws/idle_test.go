@@ -70,7 +70,7 @@ func chargedOnce(t *trial) {
 	r := t.withoutCPUCosts(t.runs(t.fuzzed().cluster().with(workload...).with(oneClient...))[0])
 	r = t.vary(r, fmt.Sprint("cpu-op=", unitCost), fmt.Sprint("page-io=", unitCost))
 	work := 3 * unitCost
-	if g, _ := r.Geography(); g != nil { // every region executes every transaction
+	if g, _ := r.Geography().Copies(); g != nil { // every region executes every transaction
 		work *= time.Duration(g.Regions)
 	}
 	t.chargedAtMost(r, "CPU time", work)

@@ -19,7 +19,7 @@ func nullChange(t *trial) {
 
 // onRaft returns r on hashicorp/raft, and with a fixed duration.
 func (t *trial) onRaft(r spec.Run) spec.Run {
-	t.exempt(r.FiniteRequests() > 0 || r.Workload == "queue", "a finite workload cannot fill a fixed duration")
+	t.exempt(r.Length().FiniteRequests() > 0 || r.Workload == "queue", "a finite workload cannot fill a fixed duration")
 	r = t.vary(r, "replication=raft", "retry-buffer=0", fmt.Sprint("replicas=", min(r.Replicas, r.Machines)))
 	const longest = 20 * time.Second // heartbeats cost CPU time in proportion to the duration
 	return t.vary(r, fmt.Sprint("duration=", min(time.Duration(t.measure(r).WindowNS), longest)))
@@ -30,7 +30,7 @@ func harmlessFault(t *trial, r spec.Run) {
 	at := r.Duration / pick[time.Duration](t, 2, 100)
 	briefly := fmt.Sprintf("@%v+%v", at, r.Duration/1000)
 	faults := []string{"slow-disk=1.1:n1" + briefly, "delay=1µs:n1" + briefly, fmt.Sprint("delay=1ns:all@", at)}
-	if r.HasOracle() {
+	if r.Design().HasOracle() {
 		faults = append(faults, "slow-disk=1.1:oracle"+briefly) // which adds standbys
 	}
 	runs := t.sweep(r, "fault=none", "fault="+pick(t, faults...))
@@ -44,7 +44,7 @@ func idleFailureDetection(t *trial, r spec.Run) {
 	t.exempt(r.Loss > 0, "a retransmission can outlast a timeout, and keepalives reveal a lost packet sooner")
 	const tail = math.MaxUint64 / 10_000
 	latency, err := rng.ParseDist(r.Network)
-	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
+	t.exempt(err == nil && max(latency.At(tail), latency.At(math.MaxUint64-tail)) > r.Faults().Timeouts().RPC/4, "a message in the tail of the network's latency outlasts a timeout")
 	// If messages can be lost, a read-only participant of a transaction that writes must acknowledge the decision. Where
 	// messages limit the throughput, the law therefore needs transactions that write on all of their shards, or on none.
 	res := t.measure(r)
@@ -52,7 +52,7 @@ func idleFailureDetection(t *trial, r spec.Run) {
 	if messagesLimit && messages(res, wire.MsgDecide) > messages(res, wire.MsgAck) {
 		r = t.vary(r, pick(t, "rmw=1", "read=1"))
 	}
-	regions, _ := r.Geography()
+	regions, _ := r.Geography().Copies()
 	t.exempt(messagesLimit && regions != nil, "a reply can be lost, so a replica also sends each outcome to the shard that took the request")
 	// A Raft leader closes its pipeline to a follower that has not answered in half an election timeout, even if the
 	// follower is merely busy. No wait within the run is longer than the run.

@@ -40,7 +40,7 @@ func restateValues(t *trial) {
 func restatePlacement(t *trial) {
 	c := t.fuzzed().without("network", "leaders", "client-zones", "ordering-zone").with(pick(t, "network=three-zones", "network=five-regions"))
 	r := t.runs(c)[0]
-	net, _ := r.Topology() // the run is valid
+	net, _ := r.Geography().Topology() // the run is valid
 	t.same("naming all zones", r, t.runs(c.with("client-zones=" + strings.Join(net.Zones, "+")))[0])
 }
 

@@ -45,7 +45,7 @@ func scaledValues(r spec.Run, factor float64) (flags command) {
 	}
 	bandwidth := r.Bandwidth
 	if bandwidth == spec.Unset {
-		net, _ := r.Topology() // the run is valid
+		net, _ := r.Geography().Topology() // the run is valid
 		bandwidth = net.BytesPerSecond
 	}
 	return flags.with(

@@ -137,7 +137,7 @@ func (c *confirmation) runOnSeed(load, seed int) (spec.Run, error) {
 		}
 	}
 	// A total grows with the window, so a longer one would change the meaning of its bound.
-	if err != nil || !r.ExtendsRequests() || slices.ContainsFunc(c.until.Metrics(), func(m metric.Metric) bool { return m.Total }) {
+	if err != nil || !r.Length().ExtendsRequests() || slices.ContainsFunc(c.until.Metrics(), func(m metric.Metric) bool { return m.Total }) {
 		return r, err
 	}
 	extend := r.Get("extend")

@@ -37,7 +37,7 @@ func NewPeak(r *spec.Run) (*Peak, error) {
 	if err != nil {
 		return nil, exit.Bad(err)
 	}
-	layout, err := r.Zones()
+	layout, err := r.Geography().Zones()
 	if err != nil {
 		return nil, exit.Bad(err)
 	}

@@ -57,7 +57,7 @@ func (s *Sweep) archiveOtherBuilds(build string) error {
 func (s *Sweep) archiveUnpooled(build string) error {
 	superseded := map[string]bool{}
 	for _, r := range s.Runs {
-		if r.PoolsSeeds() {
+		if r.Length().PoolsSeeds() {
 			r.RunLength = "single" // value: the stored runs are not pooled
 			superseded[FileName(&r)] = true
 		}

@@ -15,7 +15,7 @@ import (
 func newMeasurement(t *testing.T, dir, settings string) *Measurement {
 	m := &Measurement{Sweep: *newSweep(t, dir, settings), Build: build}
 	for i := range m.Runs {
-		m.Commands = append(m.Commands, m.Runs[i].CommandOf("measure"))
+		m.Commands = append(m.Commands, m.Runs[i].CommandStating("simulate measure"))
 	}
 	return m
 }

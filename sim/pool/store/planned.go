@@ -25,7 +25,7 @@ func Planned(s *spec.Spec, runs []spec.Run) ([]*result.Result, error) {
 		defaults := maps.Clone(txnproto.MustProtocol(run.Protocol).Defaults)
 		maps.DeleteFunc(defaults, func(name, value string) bool { return !run.Uses(name) || run.Get(name) != value }) // order: each entry is tested independently
 		results[i] = &result.Result{
-			Spec: settings, Command: run.Command(), FixedSettings: run.FixedSettings(), ConditionalSettings: origin.Conditional,
+			Spec: settings, Command: run.Command(), FixedSettings: run.Design().FixedSettings(), ConditionalSettings: origin.Conditional,
 			Execution: &result.Execution{Defaults: defaults, Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)},
 		}
 		if at, ok := origin.Rows.Index(run); ok {

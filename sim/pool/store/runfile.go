@@ -35,7 +35,7 @@ const RunSuffix = ".run.json"
 // that asks for the same run finds it.
 func FileName(r *spec.Run) string {
 	sum := sha256.Sum256([]byte(r.Identity()))
-	return fmt.Sprintf("%s-%x%s", r.Slug(), sum[:6], RunSuffix)
+	return fmt.Sprintf("%s-%x%s", spec.Slug(r), sum[:6], RunSuffix)
 }
 
 // Save writes the run file path. part identifies the writer; see atomicfile.Create.

@@ -28,7 +28,7 @@ const (
 
 // clusterFor returns the cluster's settings, without those that the subject's protocol fixes.
 func clusterFor(subject *spec.Run) string {
-	settings, fixed := cluster, subject.FixedSettings()
+	settings, fixed := cluster, subject.Design().FixedSettings()
 	if fixed["shards"] == "" {
 		settings += " shards=3"
 	}
@@ -40,7 +40,7 @@ func clusterFor(subject *spec.Run) string {
 
 // shardsOf returns the number of shards that each transaction accesses.
 func shardsOf(subject *spec.Run) int {
-	if subject.FixedSettings()["shards"] == "" {
+	if subject.Design().FixedSettings()["shards"] == "" {
 		return 3
 	}
 	return min(subject.Shards, 3)
@@ -83,8 +83,8 @@ func faultsOf(subject *spec.Run, steps int) []fault {
 	if shardsOf(subject) < 3 {
 		faults = slices.DeleteFunc(faults, func(f fault) bool { return strings.Contains(f.plan, "leader2") })
 	}
-	services := subject.Services()
-	if subject.FixedSettings() != nil && subject.HasOracle() {
+	services := subject.Design().Services()
+	if subject.Design().FixedSettings() != nil && subject.Design().HasOracle() {
 		services = append(slices.Clip(services), commit.ServiceType{Name: "oracle", Count: 1})
 	}
 	for _, t := range services {
