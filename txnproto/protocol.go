@@ -49,21 +49,17 @@ type Protocol struct {
 	System System
 	// Defaults replaces the defaults of settings with those under which the design's authors run it,
 	// such as "logic": "node". The settings can be logic, leader-sync, log-writes and full-replication.
-	// Its rivals in a comparison get its leader-sync and log-writes too. A copy of a
-	// built-in protocol may not support them, so Register drops the map that it inherits; assign a clone to keep it.
+	// Its rivals in a comparison get its leader-sync and log-writes too.
 	Defaults map[string]string
 	// Departures are the differences from Source that can change a comparison.
 	Departures []Departure
 	// Avoids exempts the design from the check of a cost that it really does not have. The reason follows
 	// the protocol's name in a sentence: "applies writes to its storage after the commit".
 	Avoids map[Cost]string
-	// Stages are the single-threaded steps on the path of every transaction; see [Stage]. A copy of a built-in
-	// protocol may not use them, so Register drops the list that it inherits; assign a clone to keep it.
+	// Stages are the single-threaded steps on the path of every transaction; see [Stage].
 	Stages []Stage
 	// Latches declares when the protocol holds the latches of rows. If nil, it takes them for Access and Install, and
-	// for Release if its Family is FamilyLocking; a run with latches then has a warning. A copy of a built-in protocol
-	// shares the original's value, which Register drops if the copy joins or leaves FamilyLocking. Assign a new value
-	// instead of changing that one.
+	// for Release if its Family is FamilyLocking; a run with latches then has a warning.
 	Latches *Latches
 
 	// Commit:
@@ -157,10 +153,12 @@ type Protocol struct {
 	Leaderless bool
 	// NewReplica lets a Sequenced protocol run with a copy of all rows in every region (--full-replication). It then
 	// takes the place of New: h is a commit.ReplicaHost, and the result must be a commit.Replica. A copy of calvin
-	// would run calvin's replica instead of its own controller, so Register drops the function that it inherits.
+	// with its own controller or executor needs its own NewReplica too; see commit.HasReplica.
 	NewReplica func(h Host, p Params) Controller
 	// OrdersGlobally declares that such a protocol uses commit.Geography.Ordering, so that --ordering-zone applies.
 	OrdersGlobally bool
+
+	original string // see OriginalOf
 }
 
 // System holds the parts of a complete transaction system other than its controller. Only

@@ -1,7 +1,7 @@
 package txnproto
 
 import (
-	"reflect"
+	"maps"
 	"slices"
 	"strings"
 
@@ -50,38 +50,13 @@ func Register(p *Protocol) {
 	if err := checkStages(p.Stages); err != nil {
 		panic("txnproto: " + p.Name + ": " + err.Error())
 	}
-	if p.System == nil && slices.ContainsFunc(all, p.sharesReplica) {
-		p.NewReplica = nil
+	if registry.ByBuiltin() {
+		p.original = p.Name
 	}
-	needsDefaults := p.System != nil && p.NewReplica != nil
-	if !registry.ByBuiltin() && !needsDefaults && slices.ContainsFunc(all, p.sharesDefaults) {
-		p.Defaults = nil
-	}
-	if !registry.ByBuiltin() && slices.ContainsFunc(all, p.sharesStages) {
-		p.Stages = nil
-	}
-	p.dropInheritedLatches()
 	registered.Add(p.Name, p)
 	all = registered.All()
 	slices.SortFunc(all, func(a, b *Protocol) int { return strings.Compare(a.Name, b.Name) })
 	protocols = slices.DeleteFunc(slices.Clone(all), func(p *Protocol) bool { return p.System != nil })
-}
-
-// sharesDefaults reports whether p has other's map of defaults, as a copy of other does.
-func (p *Protocol) sharesDefaults(other *Protocol) bool {
-	_, external := registry.Extended(registry.Protocol, other.Name)
-	return !external && reflect.ValueOf(p.Defaults).UnsafePointer() == reflect.ValueOf(other.Defaults).UnsafePointer()
-}
-
-// sharesStages reports whether p has the list of stages of the built-in protocol other, as a copy of other does.
-func (p *Protocol) sharesStages(other *Protocol) bool {
-	_, external := registry.Extended(registry.Protocol, other.Name)
-	return !external && len(p.Stages) > 0 && len(other.Stages) > 0 && &p.Stages[0] == &other.Stages[0]
-}
-
-// sharesReplica reports whether p has other's NewReplica, as a copy of other does.
-func (p *Protocol) sharesReplica(other *Protocol) bool {
-	return p.NewReplica != nil && reflect.ValueOf(p.NewReplica).Pointer() == reflect.ValueOf(other.NewReplica).Pointer()
 }
 
 // Protocols returns the registered protocols that work with any host, in order of name. It leaves out
@@ -95,14 +70,34 @@ func AllProtocols() []*Protocol { return all }
 // ProtocolNamed returns the protocol of that name.
 func ProtocolNamed(name string) (*Protocol, bool) { return registered.Find(name) }
 
-// BuiltinProtocol returns the built-in protocol of that name, even if another has replaced it.
-// Use it to build one protocol on another. It panics unless the protocol's package is imported.
+// OriginalOf returns the name of the built-in protocol that the named one is, or is a copy of. It returns "" for any other
+// registered protocol, and the name itself if the program does not import that protocol.
+//
+// Code that treats one built-in protocol specially, such as with the SQL dialect of its server, asks this function, so
+// that a copy runs as its original does.
+func OriginalOf(name string) string {
+	if p, ok := ProtocolNamed(name); ok {
+		return p.original
+	}
+	return name
+}
+
+// BuiltinProtocol returns a copy of the built-in protocol of that name, even if another has replaced it.
+// Use it to build one protocol on another: changing the copy's fields, maps or lists leaves the original as it is.
+// It panics unless the protocol's package is imported.
 func BuiltinProtocol(name string) *Protocol {
 	p, ok := registered.Builtin(name)
 	if !ok {
 		panic("txnproto: no built-in protocol " + name + " is registered: import its package")
 	}
-	return p
+	c := *p
+	c.Params, c.Anomalies = slices.Clone(p.Params), slices.Clone(p.Anomalies)
+	c.Departures, c.Stages = slices.Clone(p.Departures), slices.Clone(p.Stages)
+	c.Defaults, c.Avoids = maps.Clone(p.Defaults), maps.Clone(p.Avoids)
+	if p.Latches != nil {
+		c.Latches = new(*p.Latches)
+	}
+	return &c
 }
 
 // MustProtocol is ProtocolNamed, but panics if the name is not registered.

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/base/semver"
 	"interleave/internal/base/settingtable"
 	"interleave/txnproto"
+	"interleave/txnproto/commit"
 	"interleave/txnproto/engine/execmode"
 	"interleave/workloads"
 )
@@ -105,7 +106,7 @@ func shardsOfCopies(r *Run) string {
 // hasCopies reports whether a protocol is fully replicated in some run.
 func (a assignments) hasCopies(protocol string) bool {
 	p, known := txnproto.ProtocolNamed(protocol)
-	if !known || p.NewReplica == nil {
+	if !known || !commit.HasReplica(p) {
 		return false
 	}
 	if g, given := a[fullReplicationName]; given {

@@ -184,7 +184,7 @@ func (d Design) IsAlteredBy(c Change) bool {
 	return err == nil && f.usedIn(d.run) && (f.design || ownPart && c.Value != f.Default || own != "" && own != c.Value)
 }
 
-func (d Design) supportsCopies() bool { return d.protocol != nil && d.protocol.NewReplica != nil }
+func (d Design) supportsCopies() bool { return d.protocol != nil && commit.HasReplica(d.protocol) }
 
 func (d Design) ordersGlobally() bool { return d.protocol != nil && d.protocol.OrdersGlobally }
 

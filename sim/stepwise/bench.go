@@ -1,7 +1,6 @@
 package stepwise
 
 import (
-	"interleave/internal/base/registry"
 	"interleave/internal/kernel/event"
 	"interleave/internal/kernel/netsim"
 	"interleave/internal/kernel/rng"
@@ -55,7 +54,7 @@ func NewBench(c BenchConfig) *Bench {
 // FixedOrder returns the parameter that keeps the waiters of a protocol in order, if they otherwise race. Schedules and
 // labs use it by default, so that a reader can predict their outcome.
 func FixedOrder(p *txnproto.Protocol) (name, value string, ok bool) {
-	return "wakeup-time", "0s", registry.Is(registry.Protocol, p.Name, "postgres")
+	return "wakeup-time", "0s", txnproto.OriginalOf(p.Name) == "postgres"
 }
 
 // benchClientSite is the site of all clients. The node is at site 0.

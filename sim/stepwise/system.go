@@ -27,7 +27,7 @@ import (
 // systemParams adds to the given parameters those that the schedule implies. In a workload, a read for update is any
 // read that precedes a write, and spanner locks it as the paper does. In a schedule, it is an explicit FOR UPDATE.
 func systemParams(p *txnproto.Protocol, given map[string]string, params txnproto.Params, s *schedule.Schedule) (map[string]string, txnproto.Params, error) {
-	if p.Name != "spanner" || params.Given("read-for-update") || !slices.ContainsFunc(s.Ops, isForUpdate) {
+	if txnproto.OriginalOf(p.Name) != "spanner" || params.Given("read-for-update") || !slices.ContainsFunc(s.Ops, isForUpdate) {
 		return given, params, nil
 	}
 	all := map[string]string{"read-for-update": "exclusive"}

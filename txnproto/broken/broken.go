@@ -114,7 +114,7 @@ func init() {
 		sound := txnproto.BuiltinProtocol(v.of)
 		p := *sound
 		p.Name, p.Help = v.name, "deliberately incorrect, for tests: "+v.help
-		p.Defaults = nil // the wrappers do not support deterministic execution
+		p.Defaults, p.NewReplica = nil, nil // the wrappers do not support deterministic execution
 		p.DropReadOnly = sound.DropReadOnly || v.drop
 		if v.mute {
 			p.Agree = nil

@@ -1,6 +1,8 @@
 package commit
 
 import (
+	"reflect"
+
 	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
@@ -69,6 +71,20 @@ type Replica interface {
 	// Appended reports that the oldest batch of ReplicaHost.Append is durable. synced is when the leader's own disk
 	// had it.
 	Appended(synced event.Time)
+}
+
+// HasReplica reports whether the registered protocol p can run under --full-replication. A copy of a built-in protocol
+// inherits the original's NewReplica, which takes the place of the controller and the executor. If the copy has replaced
+// either of these, that replica would ignore its changes, and so does not count.
+func HasReplica(p *txnproto.Protocol) bool {
+	name := txnproto.OriginalOf(p.Name)
+	if p.NewReplica == nil || name == "" || p.System != nil {
+		return p.NewReplica != nil
+	}
+	same := func(f, g any) bool { return reflect.ValueOf(f).Pointer() == reflect.ValueOf(g).Pointer() }
+	original := txnproto.BuiltinProtocol(name)
+	changed := !same(p.New, original.New) || executors[p.Name] != nil
+	return !changed || !same(p.NewReplica, original.NewReplica)
 }
 
 // ReplicaHost is the host that Protocol.NewReplica receives. Only the engine implements it,

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 	"interleave/workloads/sql/sqlshape"
@@ -82,7 +81,7 @@ func (w *Workload) rewrites(protocol string) []rewrite {
 	noKey := rewrite{name: "lock what is read: for no key update", apply: func(e *editor) { e.lockReads("for no key update", false) }, reason: noRead}
 	lock := rewrite{name: "lock what is read: for update", apply: func(e *editor) { e.lockReads("for update", dialect.LocksRanges) }, reason: noRead}
 	upfront := upfrontLocks{db: &w.db, locksScans: dialect.LocksRanges}
-	if registry.Is(registry.Protocol, protocol, sql.Postgres.Name) {
+	if txnproto.OriginalOf(protocol) == sql.Postgres.Name {
 		upfront.referenced = w.referencedTables()
 	}
 	ordered := rewrite{name: "lock all rows first, in one order", apply: upfront.apply, reason: "no transaction locks several keys known at BEGIN"}
@@ -95,7 +94,7 @@ func (w *Workload) rewrites(protocol string) []rewrite {
 		for _, r := range []*rewrite{&noKey, &lock, &ordered, &skip} {
 			r.apply, r.reason = nil, noRowLocks
 		}
-	case !registry.Is(registry.Protocol, protocol, sql.Postgres.Name):
+	case txnproto.OriginalOf(protocol) != sql.Postgres.Name:
 		noKey.apply, noKey.reason = nil, "requires --protocol postgres"
 	}
 	all := []rewrite{atomic, noKey, lock, ordered}

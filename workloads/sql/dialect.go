@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"interleave/internal/base/message"
-	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/workloads/sql/internal/exec"
 	"interleave/workloads/sql/internal/frontend"
@@ -43,10 +42,10 @@ var (
 // DialectOf returns the dialect of the system that a protocol models, or Postgres if it models none.
 func DialectOf(protocol string) *Dialect { return cmp.Or(modelledBy(protocol), Postgres) }
 
-// modelledBy returns the dialect of the system that a built-in protocol models, or nil.
+// modelledBy returns the dialect of the system that a built-in protocol or its copy models, or nil.
 func modelledBy(protocol string) *Dialect {
 	for _, d := range []*Dialect{SQLite, InnoDB, Postgres} {
-		if registry.Is(registry.Protocol, protocol, d.Name) {
+		if txnproto.OriginalOf(protocol) == d.Name {
 			return d
 		}
 	}

@@ -6,7 +6,6 @@ package durable
 import (
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"maps"
 
 	_ "interleave/txnproto/commit/calvin" // the default executor
 	_ "interleave/txnproto/protocols"     // the controller calvin
@@ -15,7 +14,6 @@ import (
 func init() {
 	p := *txnproto.BuiltinProtocol("calvin")
 	p.Name, p.Help = "calvin-durable", "Calvin that holds its locks until the writes are durable"
-	p.Defaults = maps.Clone(p.Defaults) // keeps --logic node
 	txnproto.Register(&p)
 	commit.RegisterExecutor(p.Name, func(env commit.ExecutorEnv) commit.Executor {
 		e := &executor{logging: map[txnproto.TxnID]*execution{}}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/txnproto"
+	"interleave/txnproto/commit"
 )
 
 // optionalCopiesOdds is one case in how many has full replication, under a protocol that also runs without.
@@ -17,7 +18,7 @@ const optionalCopiesOdds = 3
 // lets the logs of the regions arrive in very different orders.
 func (d *drawer) drawFullReplication() {
 	p := txnproto.MustProtocol(d.run.Protocol)
-	if p.NewReplica == nil || !d.run.Geography().FullyReplicated() && (d.testsCommit() || intn(d.random, optionalCopiesOdds) > 0) {
+	if !commit.HasReplica(p) || !d.run.Geography().FullyReplicated() && (d.testsCommit() || intn(d.random, optionalCopiesOdds) > 0) {
 		return
 	}
 	regions := pick(d.random, []int{1, 2, 2, 3, 3, 3, 4})

@@ -66,7 +66,7 @@ func ReleasesEarly(p *txnproto.Protocol) bool { return p.Exposes() }
 // cannot run a schedule.
 func NeedsFullReplication(p *txnproto.Protocol) bool { return p.Defaults["full-replication"] != "" }
 
-// Latches returns the latches that p declares, or else those that its family has always implied.
+// Latches returns the latches that p declares, or else the default of its family; see txnproto.Protocol.Latches.
 func Latches(p *txnproto.Protocol) txnproto.Latches {
 	if p.Latches != nil {
 		return *p.Latches

@@ -6,7 +6,6 @@ package innodbserver
 
 import (
 	"interleave/internal/base/message"
-	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 
@@ -21,7 +20,7 @@ const (
 	mysql9  = "mysql"
 )
 
-func isInnoDB(p *txnproto.Protocol) bool { return registry.Is(registry.Protocol, p.Name, protocol) }
+func isInnoDB(p *txnproto.Protocol) bool { return txnproto.OriginalOf(p.Name) == protocol }
 
 // Evidence collects the signs of which server some SQL was written for. The zero value is empty.
 type Evidence struct{ mysql, mariadb mark }
