@@ -53,6 +53,7 @@ func Rules() []Rule {
 		{"comment-names", "the fields and methods that the engine's comments name exist", checkCommentNames},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
 		{"public-packages", "the root package lists every package that the examples import", checkPublicPackages},
+		{"dependencies", "the table of dependencies has every module that go.mod requires directly", checkDependencies},
 		{"process", "library code changes no process-wide setting", checkProcessCalls},
 		{"skip-reason", "a skipped test says why", checkSkips},
 		{"text", "committed text has no machine-specific paths or unfinished-work markers", checkText},

@@ -63,7 +63,10 @@ func TestBadSources(t *testing.T) {
 // line `-- name --`.
 func archived(t *testing.T, archive string) *Module {
 	t.Helper()
-	files, err := txtar.FS(txtar.Parse([]byte("-- go.mod --\nmodule interleave\n\ngo 1.27\n" + archive)))
+	if !strings.Contains(archive, "-- go.mod --") {
+		archive = "-- go.mod --\nmodule interleave\n\ngo 1.27\n" + archive
+	}
+	files, err := txtar.FS(txtar.Parse([]byte(archive)))
 	if err != nil {
 		t.Fatal(err)
 	}
