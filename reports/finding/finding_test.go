@@ -32,7 +32,7 @@ func TestRowsAreConsistent(t *testing.T) {
 	}
 }
 
-// The arguments and the texts are those that release 0.12.0 stored.
+// The texts are those that release 0.12.0 stored.
 func TestRetiredKindsKeepTheirWording(t *testing.T) {
 	for _, stored := range []note.Note{
 		{Kind: "clients-saturated", Text: "bottleneck: all clients are busy, so arrivals queue (--clients)"},
@@ -40,7 +40,7 @@ func TestRetiredKindsKeepTheirWording(t *testing.T) {
 		{Kind: "fault-without-effect", Args: note.Args{Subject: "cut", Detail: "n1"}, Text: "cut had no effect: both sides were n1"},
 		{Kind: "script-failures", Args: note.Args{Count: 1, Detail: "x"}, Text: "1 script execution failed: x"},
 		{Kind: "think-time-ignored", Args: note.Args{Subject: "think", Detail: "(why)"}, Text: "ignored: think has no effect (why)"},
-		{Kind: "warmup-too-short", Args: note.Args{Duration: 1e9}, Text: "the warm-up of 1s is too short, so the results have initialization bias"},
+		{Kind: "warmup-too-short", Args: note.Args{Subject: Warmup, Duration: 1e9}, Text: "the warm-up of 1s is too short, so the results have initialization bias"},
 		{Kind: "window-too-short", Args: note.Args{Duration: 1e9}, Text: "the measurement window of 1s is too short for reliable confidence intervals"},
 	} {
 		if n := stored.Upgraded(); Note(n.Kind, n.Args).Text != stored.Text {

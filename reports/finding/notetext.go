@@ -19,6 +19,9 @@ type fields struct {
 	Detail message.Message
 }
 
+// Warmup is the subject of a ShortWindow note that is about the warm-up, and not about the measurement window.
+const Warmup = "warm-up"
+
 // BackoffAdvice is the part of a ShortBackoff note that also explains a livelock.
 func BackoffAdvice(a note.Args) message.Message {
 	return message.Sprintf("the backoff (%v) is below a network round trip (%s): %v",

@@ -27,15 +27,6 @@ func (s Severity) String() string {
 	return [...]string{"detail", "info", "warning", "critical"}[s-Detail]
 }
 
-// OfBaseline returns the severity of a finding that only the runs without faults have, in a comparison that the runs with
-// faults decide. Its advice, such as a longer warm-up, does not apply to those.
-func (s Severity) OfBaseline() Severity {
-	if s == Warning {
-		return Info
-	}
-	return s
-}
-
 // Answers is a set of positive answers about one side of a comparison.
 type Answers uint8
 
@@ -134,4 +125,14 @@ func severityOf(n note.Note, in Context) Severity {
 	default:
 		return r.severity
 	}
+}
+
+// LimitToBaseline is for a finding that only the runs without faults have, in a comparison that the runs with faults decide.
+// Its advice, such as a longer warm-up, does not apply to those, so a warning becomes information. It reports whether f was one.
+func (f *Finding) LimitToBaseline() (wasWarning bool) {
+	if f.Severity != Warning {
+		return false
+	}
+	f.Severity = Info
+	return true
 }

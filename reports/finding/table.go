@@ -74,7 +74,10 @@ var (
 	// such a result of a version up to 0.11 is read.
 	OwnHotSets = define("own-hot-sets", row{
 		invalidates: allAnswers, category: note.Bias, note: detail("bias: "),
-		detect: inAnyRun(func(r *result.Result) bool { return hasNote(r, "own-hot-sets") }),
+		detect: inAnyRun(func(r *result.Result) bool {
+			_, noted := note.Find(r.NoteDetails, "own-hot-sets")
+			return noted
+		}),
 		caveat: func(c statement) string {
 			return "each client of " + c.side + " moved its own hot set, so the clients drifted apart and conflicted too rarely; this version moves one hot set for all"
 		},
@@ -229,8 +232,8 @@ var (
 		category: note.Remark, severity: Detail, // The test of a single run has false alarms.
 		note: func(a fields) message.Message { return message.Sprintf("%v%v", a.Detail, optional("; ", a.advice())) },
 	})
-	// ShortWindow says that the warm-up or the window is so short that all seeds share a bias. A note on the warm-up has the
-	// subject warm-up.
+	// ShortWindow says that the warm-up or the window is so short that all seeds share a bias. Since version 0.13, a note on the
+	// warm-up has the subject warm-up.
 	ShortWindow = define("short-window", row{
 		caveat: func(c statement) string {
 			return "the runs of " + c.side + " are so brief that their bias may exceed the confidence interval"
@@ -242,7 +245,7 @@ var (
 		ifSevere: Lead | HighRate,
 		category: note.Remark, severity: Detail, // The test of a single run has false alarms.
 		note: func(a fields) message.Message {
-			if a.Subject == note.Warmup {
+			if a.Subject == Warmup {
 				return message.Sprintf("the warm-up of %s is too short, so the results have initialization bias%v", rounded(a.Duration), use(a))
 			}
 			return message.Sprintf("the measurement window of %s is too short for reliable confidence intervals%v", rounded(a.Duration), use(a))
@@ -268,7 +271,7 @@ var (
 	}})
 )
 
-// Notes on a comparison as a whole. Package findings detects them.
+// Notes on a comparison as a whole. They have no category, and are not stored in a result.
 var (
 	// Incomplete says that runs of the comparison are missing.
 	Incomplete = define("incomplete", row{invalidates: ownAnswers, note: detail("Incomplete: ")})
@@ -376,9 +379,7 @@ var (
 		}
 		return message.Sprintf("ignored: %v has no effect %v", message.Setting(names.Shown(a.Setting)), a.Detail)
 	}})
-	HotSetStatic = define("hot-set-static", row{category: note.Ignored, invalidates: allAnswers, note: func(fields) message.Message {
-		return message.Text("ignored: the hot set never moved, because the run is shorter than the workload parameter every")
-	}})
+	HotSetStatic = define("hot-set-static", row{category: note.Ignored, invalidates: allAnswers, note: fixed("ignored: the hot set never moved, because the run is shorter than the workload parameter every")})
 )
 
 // Notes on faults and clocks.
@@ -440,9 +441,7 @@ var (
 		return message.Sprintf("async: losing a region would lose up to %s of %s, up to %s old", units.Plural(int(a.Count), "commit"), a.Protocol, units.Duration(a.Duration.Round(time.Millisecond)))
 	}})
 	ModelledServer = define("modelled-server", row{category: note.Server, note: detail("innodb models ")})
-	Reconnaissance = define("reconnaissance", row{category: note.Remark, note: func(fields) message.Message {
-		return message.Sprintf("some keys depend on the data, so transactions first find them with extra reads (reconnaissance)")
-	}})
+	Reconnaissance = define("reconnaissance", row{category: note.Remark, note: fixed("some keys depend on the data, so transactions first find them with extra reads (reconnaissance)")})
 	// DesignDeparture names a difference between the protocol and its published design. It may have an effect and a share.
 	DesignDeparture = define("design-departure", row{
 		category: note.Departure,
@@ -564,9 +563,4 @@ var (
 // inAnyRun returns the rule for a caveat without values, which a side has if any of its runs passes a test.
 func inAnyRun(test func(*result.Result) bool) func([]*result.Result) (Caveat, bool) {
 	return func(runs []*result.Result) (Caveat, bool) { return Caveat{}, slices.ContainsFunc(runs, test) }
-}
-
-func hasNote(r *result.Result, kind note.Kind) bool {
-	_, found := note.Find(r.NoteDetails, kind)
-	return found
 }

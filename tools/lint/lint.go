@@ -47,6 +47,7 @@ func Rules() []Rule {
 		{"text-search", "no code searches or rewrites the text of an error, a note or a verdict", checkSearches},
 		{"render-threshold", "a renderer compares no measurement with a threshold", checkRenderThresholds},
 		{"render-ranking", "a renderer does not test again whether two values differ", checkRenderRanking},
+		{"severity", "only package finding decides how much a finding matters", checkSeverities},
 		{"analysis-prose", "the analysis formats numbers only for errors and the values of settings", checkAnalysisProse},
 		{"execution-mode", "the engine asks package execmode how transactions execute", checkExecMode},
 		{"mode-choice", "the clients and the nodes choose their mode and their routing once", checkModeChoice},

@@ -52,6 +52,35 @@ func checkRenderRanking(m *Module) (out []Finding) {
 	return out
 }
 
+// findingTable is the only package that may set severityFields, which say how much a finding matters.
+const findingTable = "reports/finding"
+
+var severityFields = []string{"Severity", "Critical"}
+
+func checkSeverities(m *Module) (out []Finding) {
+	inspectZone(m, zone{"reports", "!" + findingTable, "sim", "experiments", "course", "cmd"}, func(p *Package, n ast.Node) bool {
+		var targets []ast.Expr
+		switch n := n.(type) {
+		case *ast.AssignStmt:
+			targets = n.Lhs
+		case *ast.KeyValueExpr:
+			targets = []ast.Expr{n.Key}
+		}
+		for _, target := range targets {
+			id, _ := target.(*ast.Ident)
+			if selector, ok := target.(*ast.SelectorExpr); ok {
+				id = selector.Sel
+			}
+			field, ok := p.Info.Uses[id].(*types.Var)
+			if ok && field.Pkg().Path() == m.Path+"/"+findingTable && slices.Contains(severityFields, id.Name) {
+				out = append(out, m.at(id.Pos(), "sets the field "+id.Name+" of a finding", "decide it in its row of "+findingTable+"/table.go"))
+			}
+		}
+		return true
+	})
+	return out
+}
+
 // flagValues are the functions of package units that round and spell the value of a setting.
 var flagValues = []string{"Duration", "ThreeDigits"}
 

@@ -10,10 +10,12 @@ import (
 
 	"interleave/internal/base/semver"
 	"interleave/internal/testutil/platform"
+	"interleave/reports/result/note"
 	"interleave/sim/pool/store"
 )
 
-// renamedFlags makes the only change that reading a result may make to one of its values.
+// renamedFlags changes a stored command as its reader does. The only other values that a reader may change are retired kinds
+// of note.
 var renamedFlags = strings.NewReplacer(" --machines ", " --nodes ", " --holds ", " --invariant ")
 
 // wantValues checks that got has all values of the stored JSON whose paths begin with prefix.
@@ -28,6 +30,11 @@ func wantValues(t *testing.T, stored, got, prefix string) {
 		if path == ".runs[].command" {
 			for i, command := range want {
 				want[i] = renamedFlags.Replace(command.(string))
+			}
+		}
+		if path == ".runs[].note_details[].kind" || path == ".findings[].kind" {
+			for i, kind := range want {
+				want[i] = string(note.Note{Kind: note.Kind(kind.(string))}.Upgraded().Kind)
 			}
 		}
 		if !slices.Equal(have[path], want) {

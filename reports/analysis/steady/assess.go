@@ -130,7 +130,7 @@ func (f *Finished) noteTooShort(r *result.Result, a advisor) {
 	const classMargin = 3
 	switch rare := f.Snapshot.Window.rareClass(); {
 	case f.Snapshot.shortWarmup():
-		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Subject: note.Warmup, Duration: a.warmup, Changes: a.steady(0)}))
+		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Subject: finding.Warmup, Duration: a.warmup, Changes: a.steady(0)}))
 	case a.window/shortWindowAges < a.age:
 		r.AddNotes(finding.Note(finding.ShortWindow, note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())}))
 	case rare >= 0 && len(r.Classes) > 1:

@@ -45,8 +45,7 @@ func (w Writer) Of(c *rank.Comparison, more ...finding.Caveat) List {
 		}) {
 			continue
 		}
-		if lower := f.Severity.OfBaseline(); lower != f.Severity {
-			f.Severity = lower
+		if f.LimitToBaseline() {
 			own++
 		}
 		all = append(all, f)

@@ -40,9 +40,6 @@ type Args struct {
 	DetailMessage message.Message `json:"-"`
 }
 
-// Warmup is the Subject of a note on the length of the warm-up, as opposed to that of the measurement window.
-const Warmup = "warm-up"
-
 // Effect is the direction in which a departure from a published design moves a result.
 type Effect string
 

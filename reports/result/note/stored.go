@@ -24,11 +24,8 @@ var successors = map[Kind]Kind{
 	"window-too-short":     "short-window",
 }
 
-// Upgraded returns a stored note under the current name of its kind. It keeps its text.
+// Upgraded returns a stored note under the current name of its kind. It keeps its arguments and its text.
 func (n Note) Upgraded() Note {
-	if n.Kind == "warmup-too-short" {
-		n.Args.Subject = Warmup
-	}
 	n.Kind = cmp.Or(successors[n.Kind], n.Kind)
 	return n
 }
