@@ -53,7 +53,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 		if strings.Contains(text, runset.UpperBoundSuffix) != (c.want == "") {
 			t.Errorf("%s: wrong label in %s", name, text)
 		}
-		for _, shown := range []string{text, details.String(), o.Bounds, strings.ReplaceAll(strings.Join(o.Answer, " "), "`", "")} {
+		for _, shown := range []string{text, details.String(), o.Bounds, strings.ReplaceAll(strings.Join(pageSentences(o), " "), "`", "")} {
 			if shown = strings.Join(strings.Fields(shown), " "); !strings.Contains(shown, c.want) || c.want == "" && strings.Contains(shown, "not an upper") {
 				t.Errorf("%s: want %q in %s", name, c.want, shown)
 			}

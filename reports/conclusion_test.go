@@ -16,7 +16,9 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/stats"
+	"interleave/reports/finding"
 	"interleave/reports/render/answer"
+	"interleave/reports/render/findings"
 	"interleave/reports/render/overview"
 	"interleave/reports/render/summary"
 	"interleave/reports/result/fake"
@@ -208,19 +210,20 @@ func checkConclusions(t *testing.T, sweeps, leastMarks int) {
 				t.Fatal(err)
 			}
 			summary, overview := b.String(), by.NewOverview(results)
+			sentences := pageSentences(overview)
 			marks, layout := marksIn(summary), layoutSign.FindString(summary)
 			layouts[layout] += len(marks)
 			problem := cmp.Or(
-				disagreement(overview.Answer, marks, cells), pageDisagreement(by, results, marks),
+				disagreement(sentences, marks, cells), pageDisagreement(by, results, marks),
 				missingCrossover(by.NewOverview(results).View.Comparison.Applicable().Crossovers(), marks, overview), undeservedMark(marks, overview),
-				unqualifiedLead(marks, overview), unnamedWeaker(overview, cells),
+				unqualifiedLead(sentences[0], marks, overview), unnamedWeaker(overview, cells),
 			)
-			first := oneLine(strings.ReplaceAll(overview.Answer[0], "`", ""))
+			first := oneLine(strings.ReplaceAll(sentences[0], "`", ""))
 			if layout != "vs best" && len(marks) > 0 && !strings.Contains(oneLine(summary), first) {
 				problem = "the summary lacks the conclusion"
 			}
 			if problem != "" {
-				t.Fatalf("sweep %d by %s: %s\nmarks: %v\n%s\n%s", sweep, name, problem, marks, strings.Join(overview.Answer, "\n"), summary)
+				t.Fatalf("sweep %d by %s: %s\nmarks: %v\n%s\n%s", sweep, name, problem, marks, strings.Join(sentences, "\n"), summary)
 			}
 		}
 	}
@@ -231,10 +234,20 @@ func checkConclusions(t *testing.T, sweeps, leastMarks int) {
 	}
 }
 
+// pageSentences returns all sentences of a page's first screen, with the quoted names in the lower case of the terminal.
+func pageSentences(o *overview.Overview) []string {
+	d := summary.Build(o.View, summary.Page(nil))
+	all := slices.Concat(d.Critical, []string{d.Sentence}, d.Caveats)
+	for i := range all {
+		all[i] = regexp.MustCompile("`[^`]*`").ReplaceAllStringFunc(all[i], strings.ToLower)
+	}
+	return all
+}
+
 // pageDisagreement compares the leaders in the map and the table of the HTML report with those that the terminal marks.
 func pageDisagreement(by overview.Ranking, results []*Result, marks map[cell]string) string {
 	view := by.ChartOverview(results).View
-	a := summary.Answer(view, nil)
+	a := summary.Build(view, summary.Page(nil))
 	var shown [][]string
 	if a.Mapped {
 		var leaders []string
@@ -298,8 +311,8 @@ func undeservedMark(marks map[cell]string, o *overview.Overview) string {
 
 // unqualifiedLead looks for a marked protocol with a worse value than another at its level, in a conclusion that does not
 // say who competes.
-func unqualifiedLead(marks map[cell]string, o *overview.Overview) string {
-	if restricted.MatchString(o.Answer[0]) {
+func unqualifiedLead(sentence string, marks map[cell]string, o *overview.Overview) string {
+	if restricted.MatchString(sentence) {
 		return ""
 	}
 	better := float64(o.Ranking.Metric().Better)
@@ -318,15 +331,17 @@ func unqualifiedLead(marks map[cell]string, o *overview.Overview) string {
 	return ""
 }
 
-// unnamedWeaker looks for a weaker protocol that ran beside a serializable one, and that the conclusion does not name.
+// unnamedWeaker looks for a weaker protocol that ran beside a serializable one, and that no sentence names.
 func unnamedWeaker(o *overview.Overview, cells []cell) string {
+	critical, others := findings.Writer{}.Of(o.View.Comparison).Sentences(finding.Warning)
+	sentences := slices.Concat(pageSentences(o), critical, others)
 	for _, at := range cells {
 		entries := validEntries(o, at)
 		if !slices.ContainsFunc(entries, func(e overview.Entry) bool { return e.Serializable }) {
 			continue
 		}
 		for _, e := range entries {
-			if !e.Serializable && !e.Runs[0].UpperBound() && !strings.Contains(strings.Join(o.Answer, " "), "`"+e.Name+"`") {
+			if !e.Serializable && !e.Runs[0].UpperBound() && !strings.Contains(strings.Join(sentences, " "), "`"+e.Name+"`") {
 				return e.Name + " is not named"
 			}
 		}

@@ -42,7 +42,7 @@ func TestCutShort(t *testing.T) {
 				t.Errorf("%s of %d runs:\n%s", name, len(results), text)
 			}
 		}
-		if o := overview.New(results); len(o.Scenes) != len(results)-1 || len(o.Scenes) > 0 && len(o.Scenes[0].Entries) != 1 || o.Kept {
+		if o := overview.New(results); len(o.Scenes) != len(results)-1 || len(o.Scenes) > 0 && len(o.Scenes[0].Entries) != 1 || o.View.Passed() {
 			t.Errorf("the overview of %d runs has %v", len(results), o.Scenes)
 		}
 	}

@@ -68,7 +68,7 @@ func TestOverviewOfClasses(t *testing.T) {
 	o := overview.New(all)
 	const want = "Under two-phase locking, the values tie in throughput; `victim youngest` and `victim spare-hit` share the lead in starved share, " +
 		"but there is too little data to separate them."
-	if got := strings.ReplaceAll(o.Answer[0], layout.NoBreak, " "); got != want {
+	if got := strings.ReplaceAll(pageSentences(o)[0], layout.NoBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	var b strings.Builder

@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"interleave/internal/base/layout"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/internal/details"
 	"interleave/reports/render/summary"
@@ -19,7 +20,7 @@ const Width = layout.ScreenWidth
 // depends on the number of swept settings. With one, it is a table of values. With two, it is a grid of the best
 // protocols. With more, it gives the number of configurations in which each protocol is best.
 func WriteAnswer(w io.Writer, results []*Result, width int) error {
-	return summary.Write(w, rank.By{}, results, width)
+	return summary.Write(w, rank.By{}, dimension.Layout{}, results, width)
 }
 
 // WriteTable writes all tables of a comparison: first the main metrics of each run, then the latency

@@ -21,10 +21,10 @@ const (
 var commandLineText = zone{
 	// These write commands.
 	"cmd/internal/weblink", "reports/analysis/runset/command.go", "experiments/tune/report.go", "sim/spec/command.go",
-	// These write the terminal's reports. The web UI shows summary.Narrate instead, and a schedule's report verbatim.
+	// These write the terminal's reports. The web UI shows the document of a page instead, and a schedule's report verbatim.
 	"course/exercise", "reports/render/changes", "reports/internal/details", "reports/render/suggest", "reports/timeline",
-	"reports/render/summary/faults.go", "reports/render/summary/fixes.go", "reports/render/summary/grid.go", "reports/render/summary/limits.go",
-	"reports/render/summary/screen.go", "reports/render/summary/starvation.go", "reports/render/summary/table.go",
+	"reports/render/summary/budget.go", "reports/render/summary/fixes.go", "reports/render/summary/hints.go", "reports/render/summary/limits.go",
+	"reports/render/summary/sentences.go", "reports/render/summary/starvation.go",
 	// These answer simulate schedule. The web UI calls course.Input.Run instead.
 	"course/request.go", "course/solve.go", "course/solvesql.go",
 	"course/render/diagrams.go", "course/render/render.go", "course/render/sessions.go",

@@ -27,7 +27,7 @@ type comparison struct {
 
 // comparisonView shows the results of a sweep. exported has the figures that the command line writes for them.
 func comparisonView(results []*reports.Result, exported []charts.Chart, timelines *timelineLinks, maps ...charts.Map) *view {
-	ranked, arranged := rank.Compare(rank.By{}, results), arrange(results)
+	arranged := arrange(results)
 	panels := panelsOf(arranged, arranged.Configurations)
 	c := comparison{newPlotter(namesIn(arranged), measuresFor(false), timelines), &arranged.Configurations[arranged.Focus()], classMeasures(results), exported}
 	if best := arranged.AtBestValues(); best != nil { // The first charts have the values of the table.
@@ -36,13 +36,14 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 	measures := slices.Concat(measuresFor(false), []measure{worded(plot.Goodput), worded(plot.Missed)}, c.classes)
 	c.optima = plot.Rings(arranged)
 
-	text := summary.Narrate(ranked, results, webtext.Browser)
+	document := summary.Build(arranged, summary.Page(webtext.Browser))
+	text := document.Details
 	details := section{Title: "Details", Blocks: slices.Concat(
 		titled("Settings", slices.Concat([]string{text.Settings}, text.OwnSettings, text.Placements)),
-		titled("Starvation", label.CapitalsIn(results, text.Starved[:min(1, len(text.Starved))]...)), // The charts lead to the single runs.
+		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
 	)}
-	v := &view{Failures: blocks("failure", text.Failures)}
-	v.setAnswer(summary.Answer(arranged, webtext.Browser), c.series.byID)
+	v := &view{Failures: blocks("failure", document.Failures)}
+	v.setAnswer(document.Answer, c.series.byID)
 	for i, panel := range panels {
 		if slices.Contains(panel.configurations, c.focus) {
 			v.Focus = i

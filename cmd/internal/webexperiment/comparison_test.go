@@ -99,7 +99,7 @@ func TestOneAnswerCoversAllPages(t *testing.T) {
 	results := slices.Concat(sweepOf("2pl", level, 100, 200, 300), sweepOf("to", level, 100, 200, 300),
 		sweepOf("2pl", apart, 50, 20, 40), sweepOf("to", apart, 50, 90, 60))
 	v := comparisonView(results, nil, &timelineLinks{listed: true})
-	if diff := cmp.Diff(summary.Answer(arrange(results), webtext.Browser), v.Answer); diff != "" {
+	if diff := cmp.Diff(summary.Build(arrange(results), summary.Page(webtext.Browser)).Answer, v.Answer); diff != "" {
 		t.Error(diff)
 	}
 	for _, row := range v.Answer.Tables[0].Rows {

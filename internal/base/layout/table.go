@@ -44,7 +44,7 @@ func (t *Table) Text(width int) string {
 	if fits {
 		return t.lines(widths, width)
 	}
-	if t.Names > 0 && across(widths[:t.Names]) > width/2 {
+	if t.longNames(widths, width) {
 		return t.unnamed().Text(width)
 	}
 	parts := t.divide(widths, width)
@@ -64,10 +64,24 @@ func (t *Table) OneLine(width int) bool {
 	return across(most) <= width
 }
 
-// Fits reports whether Text keeps all columns in one table.
-func (t *Table) Fits(width int) bool {
+// NamesAbove reports whether Text puts the names above their rows.
+func (t *Table) NamesAbove(width int) bool {
+	widths, fits := t.fit(width)
+	return !fits && t.longNames(widths, width)
+}
+
+// Divides reports whether Text divides the columns among several tables.
+func (t *Table) Divides(width int) bool {
+	if t.NamesAbove(width) {
+		return t.unnamed().Divides(width)
+	}
 	_, fits := t.fit(width)
-	return fits
+	return !fits
+}
+
+// longNames reports whether the names take over half of the width.
+func (t *Table) longNames(widths []int, width int) bool {
+	return t.Names > 0 && across(widths[:t.Names]) > width/2
 }
 
 // fit returns how wide each column is to be, and whether all fit then. Where not, they are as

@@ -1,10 +1,9 @@
 // Package answer defines what a reader sees first of any experiment, apart from its charts. The HTML reports, the web
-// UI and, for a search, the terminal show the same value, so they cannot disagree.
+// UI and the terminal draw the same types, and decide nothing about their contents.
 package answer
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/base/layout"
 )
@@ -35,7 +34,24 @@ type Table struct {
 	Names, Prose int
 	Rows         []Row
 	Note         string // explains its symbols
+	Style        Style  `json:"-"` // matters only in a terminal
 }
+
+// Style is the way in which a terminal draws a table. It decides what gives way if the table is too wide.
+type Style int
+
+// The styles.
+const (
+	// Ruled has a rule under the heads. Its heads and its prose may take several lines.
+	Ruled Style = iota
+	// Matrix looks like Ruled, but counts as too wide unless each row takes one line.
+	Matrix
+	// Estimates looks like Ruled, but its confidence intervals may move to a line below their values.
+	Estimates
+	// Bars has no rule, and its one column without a head has a bar for each row. The bars and the padding give way first,
+	// and long names then get a line of their own. A newline divides a head into two lines, and an empty row is a blank line.
+	Bars
+)
 
 // Row is either a subheading or a row of cells.
 type Row struct {
@@ -49,6 +65,7 @@ type Cell struct {
 	Text     string
 	Interval string // the confidence interval, as in "±20", or another qualification of Text
 	Mark     Mark
+	Bar      float64 `json:"-"` // in the column of the bars, the length of this one as a share of the longest
 }
 
 // Mark is the emphasis of a cell.
@@ -78,26 +95,6 @@ func TableOf(t *layout.Table) Table {
 		} else {
 			out.Rows = append(out.Rows, Row{Cells: Cells(row...)})
 		}
-	}
-	return out
-}
-
-// Plain returns the table for a terminal, without its title and note. Words stand for the marks of a lead.
-func (t Table) Plain() *layout.Table {
-	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
-	for _, row := range t.Rows {
-		var texts []string
-		if row.Cells == nil {
-			texts = []string{row.Heading}
-		}
-		for _, c := range row.Cells {
-			text := strings.TrimSuffix(c.Text+layout.NoBreak+c.Interval, layout.NoBreak)
-			if c.Mark == Best || c.Mark == Tied {
-				text = string(c.Mark) + " " + text
-			}
-			texts = append(texts, text)
-		}
-		out.Add(texts...)
 	}
 	return out
 }

@@ -1,7 +1,6 @@
 package answer
 
 import (
-	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
@@ -9,46 +8,53 @@ import (
 	"interleave/reports/render/suggest"
 )
 
-// Part is a piece of the evidence that follows the Answer of a search in every output. Any field may be empty.
+// Part is a piece of the evidence that follows an Answer. Any field may be empty.
 type Part struct {
 	Heading string
 	Texts   []string
-	Table   layout.Table
+	Table   layout.Table // without heads, it is a list in which each row has a name and a text
 	Command string
 }
 
 // Text returns the answer without its facts, and then the parts, in lines of at most width columns.
 func (a Answer) Text(parts []Part, style layout.Styler, width int, program suggest.Program) string {
-	printer := prose.Printer{Width: width}
-	wrap := func(texts ...string) string { return printer.Sentences(texts) }
+	p := prose.Printer{Width: width, Style: style, Suggest: suggest.Context{Program: program}}
 	var tables string
 	for _, t := range a.Tables {
-		plain := t.Plain()
-		for i, row := range t.Rows {
-			if at := slices.IndexFunc(row.Cells, func(c Cell) bool { return c.Mark == Warning }); at >= 0 {
-				plain.Rows[i][at] = style.Bad(plain.Rows[i][at])
-			}
-		}
-		tables += tableText(plain, width) + wrap(t.Note)
+		tables += t.Text(p)
 	}
-	blocks := []string{wrap(a.Sentence) + wrap(a.Critical...), tables + wrap(a.Caveats...)}
-	for _, p := range parts {
-		text := wrap(p.Heading) + wrap(p.Texts...) + tableText(&p.Table, width)
-		if p.Command != "" {
-			text += program.Wrap(program.Command(p.Command), width)
-		}
-		blocks = append(blocks, text)
+	blocks := []string{p.Sentences([]string{a.Sentence}) + p.Sentences(a.Critical), tables + p.Sentences(a.Caveats)}
+	for _, part := range parts {
+		blocks = append(blocks, part.Text(p))
 	}
 	return prose.Sections(blocks...)
 }
 
-func tableText(t *layout.Table, width int) string {
-	if len(t.Rows) == 0 {
-		return ""
+// Text draws the part in a terminal.
+func (part Part) Text(p prose.Printer) string {
+	text := p.Sentences([]string{part.Heading}) + p.Sentences(part.Texts)
+	if part.Table.Heads == nil {
+		text += listText(part.Table.Rows, p.Width)
+	} else {
+		text += ruledText(&part.Table, p.Width)
 	}
-	text := t.Text(width)
-	if title := t.Heads[0]; !strings.Contains(text, title) { // A table that is too wide omits the heading of its names.
-		return title + "\n" + text
+	if part.Command != "" {
+		program := p.Suggest.Program
+		text += program.Wrap(program.Command(part.Command), p.Width)
 	}
 	return text
+}
+
+// listText indents pairs of a name and a text. It aligns the texts, except after a name that takes over a third of the width.
+func listText(rows [][]string, width int) (text string) {
+	names := 0
+	for _, row := range rows {
+		names = max(names, min(layout.Width(row[0]), width/3))
+	}
+	for _, row := range rows {
+		lead := "  " + layout.Pad(row[0], names) + "  "
+		words := strings.Split(prose.BindUnits(row[1]), " ")
+		text += strings.Join(layout.Fill(lead, strings.Repeat(" ", names+4), words, width), "\n") + "\n"
+	}
+	return prose.Breakable(text)
 }

@@ -192,14 +192,6 @@ func magnitude(m metric.Metric, e float64) string {
 	return units.Percent(math.Abs(e))
 }
 
-// ErrorTable returns the table of each metric's errors, or "" if there are none.
-func ErrorTable(r *calreport.Report, width int) string {
-	if len(r.Accuracy) == 0 {
-		return ""
-	}
-	return new(Errors(r, r.Compared())).Text(width)
-}
-
 // Errors returns the table of the errors of some of the compared metrics.
 func Errors(r *calreport.Report, metrics []metric.Metric) layout.Table {
 	t := layout.Table{Heads: []string{"Error of", "rows", "median", "mean", "largest", "bias"}, Names: 1}

@@ -43,11 +43,3 @@ func Renumber(earlier, added []*result.Result) []*result.Result {
 func Any(results []*result.Result) bool {
 	return slices.ContainsFunc(results, func(r *result.Result) bool { return r.Row != nil })
 }
-
-// Table is a table of summary.Tables. Each row starts with its name and its protocol.
-type Table struct {
-	Title  string
-	Heads  []string
-	Rows   [][]string
-	Weaker []bool // for each row, whether it is weaker than serializable
-}

@@ -1,5 +1,5 @@
-// Package overview prepares a comparison for charts and pages. An [Overview] has its values by configuration and the
-// text of its summary, and a [Ranking] selects the metric and the layout.
+// Package overview prepares a comparison for charts. An [Overview] has its values by configuration, and a [Ranking]
+// selects the metric and the layout.
 package overview
 
 import (
@@ -9,32 +9,22 @@ import (
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
 	"interleave/reports/render/ranktext"
-	"interleave/reports/render/summary"
 	"interleave/reports/result"
 )
 
-// Overview is a comparison prepared for charts and pages: the values by configuration, and the text of
-// the summary.
+// Overview is a comparison prepared for charts: the values by configuration, and the footnotes that all charts need.
 type Overview struct {
-	Answer   []string // the summary's sentences on the ranking and its caveats; protocols are in `backquotes`
-	Settings string   // the settings that all runs share
-	Kept     bool     // every run was checked, and passed
-	Passed   string   // a heading that names the checks that passed, if Kept is true
-	Failures string   // the description of the failed runs, in lines
-	Notes    []string // caveats and other remarks on the runs
-	Starved  []string // sentences on starvation and its causes, the worst case first
-	Heads    []string // the names of the swept settings, whose values distinguish the Scenes
-	Scenes   []Scene
-	Ranking  Ranking
+	Heads   []string // the names of the swept settings, whose values distinguish the Scenes
+	Scenes  []Scene
+	Ranking Ranking
 	// OwnSettings has a line for each protocol that ran with protocol-specific settings which its Entry.Label does
 	// not show.
 	OwnSettings []string
 	// Bounds names the protocols whose performance is bounded from above by the run without isolation. It is "" if
 	// the bound applies to all protocols, or if there is no such run.
 	Bounds string
-	// Placements has a line for each placement of leaders, followers and services in several zones.
-	Placements []string
 	// View has the dimensions of the Scenes, which correspond to its configurations, and the x-axis of the charts.
 	View *rank.View
 }
@@ -90,30 +80,27 @@ func (by Ranking) NewOverview(results []*result.Result) *Overview {
 	c := rank.Compare(by.by, results)
 	v := &rank.View{Comparison: c}
 	v.Axis, _ = dimension.Longest(c.Points(), dimension.Dimension{})
-	return by.overview(v, summary.Narrate(c, results, nil))
+	return by.overview(v)
 }
 
 // ChartOverview is like NewOverview, but arranges the scenes as the charts of the command do. The values of a protocol's
 // parameter may then be scenes instead of entries.
 func (by Ranking) ChartOverview(results []*result.Result) *Overview {
-	c, v := rank.Compare(by.by, results), by.view(results)
-	text := summary.Narrate(c, results, nil)
-	if !slices.Equal(c.Swept, v.Swept) { // These remarks must use the names of the legend.
-		own := summary.Narrate(v.Comparison, results, nil)
-		text.OwnSettings, text.Bounds = own.OwnSettings, own.Bounds
-	}
-	o := by.overview(v, text)
+	o := by.overview(by.view(results))
 	for i := range o.Scenes {
 		o.Scenes[i].Entries = besidePredictions(o.Scenes[i].Entries)
 	}
 	return o
 }
 
-func (by Ranking) overview(c *rank.View, text *summary.Narrative) *Overview {
+func (by Ranking) overview(c *rank.View) *Overview {
+	judged := c.Comparison
+	if measured, _ := runset.Paired(c.Results); measured != nil { // A protocol does not compete with a prediction.
+		judged = rank.Compare(c.By, measured)
+	}
 	o := &Overview{
-		Answer: text.Headline, Settings: text.Settings, Kept: c.Passed(), Passed: text.Passed, Failures: text.Failures,
-		Notes: text.Notes, Starved: text.Starved, Heads: c.Heads, Ranking: Ranking{c.By, by.layout}, View: c,
-		OwnSettings: text.OwnSettings, Bounds: text.Bounds, Placements: text.Placements,
+		Heads: c.Heads, Ranking: Ranking{c.By, by.layout}, View: c,
+		OwnSettings: ranktext.OwnSettingLines(judged), Bounds: ranktext.BoundsFootnote(&judged.Bounds),
 	}
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]

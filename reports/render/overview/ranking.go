@@ -7,6 +7,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/internal/details"
+	"interleave/reports/render/answer"
 	"interleave/reports/render/export"
 	"interleave/reports/render/namedrows"
 	"interleave/reports/render/summary"
@@ -50,7 +51,7 @@ func (by Ranking) Metric() metric.Metric { return by.by.Metric() }
 // WriteAnswer writes the summary of the results, with the protocols ranked by the metric of this
 // ranking.
 func (by Ranking) WriteAnswer(w io.Writer, results []*result.Result, width int) error {
-	return summary.WriteIn(w, by.by, by.layout, results, width)
+	return summary.Write(w, by.by, by.layout, results, width)
 }
 
 // WriteTable writes all tables of a comparison, with the protocols ranked by the metric of this ranking.
@@ -58,12 +59,12 @@ func (by Ranking) WriteTable(w io.Writer, results []*result.Result, width int) e
 	return details.Write(w, by.by, results, width)
 }
 
-// NamedTables returns the tables of summary.Tables and their common heading. It returns no tables if no row is named.
-func (by Ranking) NamedTables(results []*result.Result) (heading string, tables []namedrows.Table) {
+// NamedTables returns the tables of summary.AllValues and their common heading. It returns no tables if no row is named.
+func (by Ranking) NamedTables(results []*result.Result) (heading string, tables []answer.Table) {
 	if !namedrows.Any(results) {
 		return "", nil
 	}
-	return summary.Tables(by.view(results))
+	return summary.AllValues(by.view(results))
 }
 
 // WriteJSON writes the results as JSON, with the crossovers by the metric of this ranking.

@@ -38,10 +38,11 @@ func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clien
 // WriteWith is like WriteRanked, with a section for the sequence charts in examples.
 func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by overview.Ranking, examples sequence.Examples) error {
 	overview := by.ChartOverview(results)
-	r := newReport(charts.New(overview), results)
+	document := summary.Build(overview.View, summary.Page(nil))
+	r := newReport(charts.New(overview), document.Details, results)
 	p := frame.Page{
-		Title: cmp.Or(about.Question, "Interleave: protocol comparison"), Answer: summary.Answer(overview.View, nil),
-		Failures: overview.Failures, Markers: map[string]template.HTML{},
+		Title: cmp.Or(about.Question, "Interleave: protocol comparison"), Answer: document.Answer,
+		Failures: document.Failures, Markers: map[string]template.HTML{},
 	}
 	needsLegend := overview.View.Axis.Setting != "" || overview.View.Faulted() || r.ShowsPhases() || overview.View.HasPeak() // Bars have labels.
 	var unexplained []charts.Sample                                                                                          // The table is the legend of the series that it has.

@@ -240,7 +240,7 @@ func TestNamedTablesMarkWeakerRows(t *testing.T) {
 	for i, r := range runs {
 		r.Row = &result.Row{Name: "row " + r.Protocol(), Position: i + 1, Definition: r.Protocol()}
 	}
-	if page := write(t, runs); !strings.Contains(page, ">si *</td>") || !strings.Contains(page, ">2pl</td>") {
-		t.Error("want a mark on si alone")
+	if page := write(t, runs); !strings.Contains(page, ">row si *</td>") || !strings.Contains(page, ">row 2pl</td>") || !strings.Contains(page, "row 2pl = 2pl; row si = si") {
+		t.Error("want a mark on si alone, and what the names stand for")
 	}
 }

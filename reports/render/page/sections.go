@@ -25,14 +25,15 @@ import (
 // report makes the parts of a comparison's page.
 type report struct {
 	*charts.Set
+	details summary.Details
 	results []*reports.Result
 	focus   int
 	main    []charts.Group // those that the first screen does not have
 }
 
-func newReport(s *charts.Set, results []*reports.Result) *report {
+func newReport(s *charts.Set, details summary.Details, results []*reports.Result) *report {
 	focus := s.Overview.View.Focus()
-	return &report{s, results, focus, s.Main(focus)}
+	return &report{s, details, results, focus, s.Main(focus)}
 }
 
 // takeOpening returns the charts of the first screen, and removes them from main.
@@ -97,14 +98,8 @@ func (r *report) withLegend(file string, g charts.Group) template.HTML {
 func (r *report) namedTables() frame.Section {
 	heading, tables := r.Overview.Ranking.NamedTables(runset.WithoutPredictions(r.results))
 	var body template.HTML
-	for _, named := range tables {
-		t := answer.TableOf(&layout.Table{Heads: named.Heads, Rows: named.Rows, Names: 2})
-		for i, weaker := range named.Weaker {
-			if weaker {
-				t.Rows[i].Cells[1].Text += " *"
-			}
-		}
-		body += frame.Heading(named.Title) + frame.Table(t)
+	for _, t := range tables {
+		body += frame.Table(t)
 	}
 	return section(heading, body)
 }
@@ -178,7 +173,7 @@ func (r *report) loadCurves() frame.Section {
 }
 
 func (r *report) starvation() frame.Section {
-	return section("Starvation", firstAndFolded(label.CapitalsIn(r.results, r.Overview.Starved...), "Details by run"))
+	return section("Starvation", firstAndFolded(r.details.Starved, "Details by run"))
 }
 
 func firstAndFolded(texts []string, others string) template.HTML {
@@ -217,7 +212,7 @@ func (r *report) overTime() frame.Section {
 
 func (r *report) zones() frame.Section {
 	body := data(r.Zones(), "", "zones", true)
-	if placements := r.Overview.Placements; body != "" && placements != nil {
+	if placements := r.details.Placements; body != "" && placements != nil {
 		body += frame.Heading("Placement at the start") + frame.Paragraphs(placements...)
 	}
 	return section("Zones", body,
@@ -256,8 +251,8 @@ func sequences(e sequence.Examples) frame.Section {
 }
 
 func (r *report) notes(source string) frame.Section {
-	body := firstAndFolded(label.CapitalsIn(r.results, r.Overview.Notes...), "More notes")
-	if own := r.Overview.OwnSettings; own != nil {
+	body := firstAndFolded(r.details.Notes, "More notes")
+	if own := r.details.OwnSettings; own != nil {
 		body += frame.Heading("Settings that a protocol chooses itself") + frame.Paragraphs(own...)
 	}
 	if source != "" {

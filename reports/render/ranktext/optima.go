@@ -43,18 +43,6 @@ func Optima(c *rank.Choice) (t answer.Table) {
 	return t
 }
 
-// OptimaText returns the table of Optima for a terminal, or "".
-func OptimaText(c *rank.Choice, width int) string {
-	if c == nil {
-		return ""
-	}
-	t := Optima(c)
-	if t.Note == "" {
-		return t.Plain().Text(width)
-	}
-	return t.Plain().Text(width) + prose.Wrap(t.Note, width, "  ") + "\n"
-}
-
 // EdgeMark follows an optimum that may lie beyond the range of the sweep.
 const EdgeMark = "(edge)"
 

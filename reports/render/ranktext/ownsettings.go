@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/layout"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
 )
@@ -37,19 +37,19 @@ func OwnSettingRows(c *rank.Comparison) (rows [][2]string) {
 	return rows
 }
 
-// OwnSettingLines lays out OwnSettingRows as text.
-func OwnSettingLines(c *rank.Comparison, columns int) string {
-	rows, width := OwnSettingRows(c), 0
-	if rows == nil {
-		return ""
+// OwnSettingLines returns each of OwnSettingRows as one line.
+func OwnSettingLines(c *rank.Comparison) (lines []string) {
+	for _, row := range OwnSettingRows(c) {
+		lines = append(lines, row[0]+": "+row[1])
 	}
-	for _, row := range rows {
-		width = max(width, min(layout.Width(row[0]), columns/3))
+	return lines
+}
+
+// OwnSettings returns OwnSettingRows as a list under a heading, or an empty part if there are none.
+func OwnSettings(c *rank.Comparison) (part answer.Part) {
+	for _, row := range OwnSettingRows(c) {
+		part.Heading = "Settings that a protocol chooses itself:"
+		part.Table.Add(row[0], row[1])
 	}
-	text := "Settings that a protocol chooses itself:\n"
-	for _, row := range rows {
-		lead := "  " + layout.Pad(row[0], width) + "  "
-		text += strings.Join(layout.Fill(lead, strings.Repeat(" ", width+4), strings.Split(row[1], " "), columns), "\n") + "\n"
-	}
-	return strings.ReplaceAll(text, layout.NoBreak, " ")
+	return part
 }

@@ -27,7 +27,7 @@ func curve(protocol, settings string, throughputs ...float64) (all []*result.Res
 func wantAnswer(t *testing.T, results []*result.Result, texts ...string) {
 	t.Helper()
 	view, _ := rank.NewView(rank.By{}, results, dimension.Layout{})
-	a := Answer(view, nil)
+	a := Build(view, Page(nil))
 	table := a.Tables[0]
 	lines := []string{a.Sentence, strings.Join(a.Facts, " · "), table.Title, strings.Join(table.Heads, " | ")}
 	for _, row := range table.Rows {
@@ -43,7 +43,7 @@ func wantAnswer(t *testing.T, results []*result.Result, texts ...string) {
 			t.Errorf("want %q once in:\n%s", text, got)
 		}
 	}
-	if strings.Contains(a.Sentence, ". ") || len(table.Rows) > pageRows {
+	if strings.Contains(a.Sentence, ". ") || len(table.Rows) > pageBudget.most.rows {
 		t.Errorf("want one sentence and a short table:\n%s", got)
 	}
 }
@@ -87,7 +87,7 @@ func TestTerminalStatesABestValueOnce(t *testing.T) {
 			curve("2pl", `"clients":%d`, 400, 500), curve("to", `"clients":%d`, 400, 600)),
 	} {
 		var b strings.Builder
-		if err := Write(&b, rank.By{}, runs, layout.ScreenWidth); err != nil {
+		if err := Write(&b, rank.By{}, dimension.Layout{}, runs, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
 		if got := strings.Join(strings.Fields(b.String()), " "); !strings.Contains(got, want) || strings.Count(got, "highest")+strings.Count(got, "is best") != 1 {
@@ -112,7 +112,7 @@ func TestBestHasOneMeaning(t *testing.T) {
 	runs := slices.Concat(curve("2pl", `"clients":%d`, 558, 759, 790, 681, 518, 419), curve("occ", `"clients":%d`, 534, 668, 742, 752, 766, 757))
 	runs[1].Latency.P99NS, runs[1].Confidence.P99NS.Mean, runs[1].Confidence.Throughput.Half = 1e6, 1e6, 50
 	var b strings.Builder
-	if err := Write(&b, rank.By{}, runs, layout.ScreenWidth); err != nil {
+	if err := Write(&b, rank.By{}, dimension.Layout{}, runs, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	optima, columns, _ := strings.Cut(strings.Join(strings.Fields(b.String()), " "), "by clients")
@@ -147,7 +147,7 @@ func TestOnlyNegligibleDifferencesAreMarkedAsTied(t *testing.T) {
 		for protocol, throughput := range []float64{500, second, 10} {
 			runs = append(runs, fake.Point(fmt.Sprint("p", protocol), `"ops":1`, 1, throughput, 100))
 		}
-		a := Answer(viewOf(runs), nil)
+		a := Build(viewOf(runs), Page(nil))
 		if strings.Count(fmt.Sprint(a.Tables[0].Rows), "tied") != want || !strings.Contains(a.Sentence, "share the lead") {
 			t.Errorf("want %d marks in %+v", want, a)
 		}

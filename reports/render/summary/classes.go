@@ -5,6 +5,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/result"
@@ -21,37 +22,27 @@ func classMetrics(c *rank.Comparison, class string) []rank.By {
 	return []rank.By{rank.ByThroughput.OfClass(class), rank.ByP99.OfClass(class), rank.ByStarved.OfClass(class)}
 }
 
-// classTables returns a table of the main metrics of each class that a swept setting names.
-func (s *screen) classTables() (text string) {
+// classTables returns a terminal's table of the main metrics of each class that a swept setting names.
+func (b *builder) classTables(c *rank.Comparison) (tables []answer.Table) {
 	const maxRows = 8
-	for _, class := range sweptClasses(s.Comparison) {
-		metrics := classMetrics(s.Comparison, class)
-		g := &layout.Table{Heads: []string{"class " + class}, Names: 1}
+	for _, class := range sweptClasses(c) {
+		metrics := classMetrics(c, class)
+		t := answer.Table{Heads: []string{"class " + class}, Names: 1}
 		for _, by := range metrics {
-			g.Heads = append(g.Heads, strings.TrimSuffix(by.Metric().Title(), " of "+class))
+			t.Heads = append(t.Heads, strings.TrimSuffix(by.Metric().Title(), " of "+class))
 		}
-		shown := layout.Sampled(s.Configurations, max(2, maxRows/len(s.Rows())))
+		shown := layout.Sampled(c.Configurations, max(2, maxRows/len(c.Rows())))
 		for _, conf := range shown {
 			for _, v := range rank.InRowOrder(conf.InRankOrder()) {
 				cells := []string{prose.DotList([]string{v.Name, ranktext.Title(&conf)})}
 				for _, by := range metrics {
 					cells = append(cells, ranktext.ValueText(rank.NewVariant(v.Name, by, v.Runs)))
 				}
-				g.Add(cells...)
+				t.Rows = append(t.Rows, answer.Row{Cells: answer.Cells(cells...)})
 			}
 		}
-		text += g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(s.Configurations), "configurations")) + "\n"
+		t.Note = b.note(omitted(prose.OfAll(len(shown), len(c.Configurations), "configurations")))
+		tables = append(tables, t)
 	}
-	return text
-}
-
-// addClasses adds a column for the first two metrics of each class that a swept setting names.
-func (t *pageTable) addClasses(column func(*rank.Conclusion) pageColumn) {
-	for _, class := range sweptClasses(t.Comparison) {
-		for _, by := range classMetrics(t.Comparison, class)[:2] {
-			if other := t.Under(by).Conclusion(); other.By != t.By {
-				t.others, t.columns = append(t.others, other), append(t.columns, column(other))
-			}
-		}
-	}
+	return tables
 }

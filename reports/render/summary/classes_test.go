@@ -1,14 +1,13 @@
 package summary
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
-	"interleave/reports/render/answer"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -21,26 +20,26 @@ func TestASweptSettingBringsItsClassIntoTheSummary(t *testing.T) {
 		runs = append(runs, r)
 	}
 	var b strings.Builder
-	if err := Write(&b, rank.By{}, runs, 80); err != nil {
+	if err := Write(&b, rank.By{}, dimension.Layout{}, runs, 80); err != nil {
 		t.Fatal(err)
 	}
 	if text := b.String(); !strings.Contains(text, "class long") || strings.Contains(text, "class short") || !strings.Contains(text, "321/s") || !strings.Contains(text, "432/s") {
 		t.Errorf("want the throughputs of long alone in\n%s", text)
 	}
 	view, _ := rank.NewView(rank.By{}, runs, dimension.Layout{})
-	if table := fmt.Sprint(Answer(view, nil).Tables[0].Plain().Rows); !strings.Contains(table, "throughput of long under 2PL 321 432") {
+	if table := oneLine(Build(view, Page(nil)).Tables[0].Text(prose.Printer{Width: 200})); !strings.Contains(table, "throughput of long under 2PL 321 432") {
 		t.Errorf("want the throughputs of long in %s", table)
 	}
 }
 
 func TestATimeToRecoverComesWithItsLosses(t *testing.T) {
-	recovery := withLosses(pageColumn{cell: func(int, *rank.Variant) answer.Cell { return answer.Cell{Text: "1 s", Interval: "±1 ms"} }})
 	for want, r := range map[string]*result.Result{ // order: each is tried alone
-		"±1 ms · 16% missed": fake.WithDeadline("2pl", time.Second, 10_000, 6800), "±1 ms": fake.Run("", 100, 1),
+		"16% missed": fake.WithDeadline("2pl", time.Second, 10_000, 6800), "": fake.Run("", 100, 1),
 	} {
-		got := recovery.cell(0, rank.NewVariant("", rank.By{}, []*result.Result{r})).Interval
-		if strings.Join(strings.Fields(got), " ") != want {
-			t.Errorf("got %q, want %q", got, want)
+		r.Availability = fake.WithFaultPlan("2pl", fake.CutLeader, 1, 100).Availability
+		got := recoveryWithLosses(entry{Variant: rank.NewVariant("", rank.By{}, []*result.Result{r})})
+		if oneLine(got.Text) != "1.60 s" || oneLine(got.Interval) != want {
+			t.Errorf("got %+v, want 1.60 s and %q", got, want)
 		}
 	}
 }

@@ -1,7 +1,14 @@
-// Package summary writes the short report with which a command ends: the ranking on one screen, the
-// tables of an experiment, the limits found by --until, the outcome of --require, and the table of fixes.
+// Package summary says what a comparison shows: the ranking on one screen, the limits found by --until, the outcome of
+// --require, and the table of fixes.
 //
-// [Write] chooses the most detailed layout that fits: bars, a table over one swept setting, or a grid over several.
-// [Answer] returns the same findings for the first screen of the HTML report and the web UI, and [Maps] the
-// grids that they draw as maps.
+// [Build] makes the [Document] of a comparison, which the terminal, the HTML report and the web UI then only draw. Its
+// tables are made in four steps, each of which has its own file:
+//
+//	sheet.go     A sheet holds the ranked variants that a table is about.
+//	columns.go   One list has all that a table can say of a variant. To add a column, add an entry there.
+//	ranking.go   A form arranges a sheet, and this file chooses it: a row for each variant of each configuration (rows.go),
+//	             a column for each value of a swept setting (matrix.go), or a cell for each configuration (grid.go).
+//	budget.go    The form is reduced until it fits the output, and its note says what it omits.
+//
+// [Maps] returns the grids that pages draw as pictures.
 package summary

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/testutil/golden"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/result"
@@ -16,7 +17,7 @@ import (
 func summaryOf(t *testing.T, results ...*result.Result) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := Write(&b, rank.ByThroughput, results, layout.ScreenWidth); err != nil {
+	if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(b.String()) {

@@ -15,7 +15,7 @@ import (
 func wordsOfSummary(t *testing.T, l dimension.Layout, results []*result.Result) string {
 	t.Helper()
 	var b strings.Builder
-	if err := WriteIn(&b, rank.By{}, l, results, 80); err != nil {
+	if err := Write(&b, rank.By{}, l, results, 80); err != nil {
 		t.Fatal(err)
 	}
 	return strings.Join(strings.Fields(b.String()), " ")
@@ -52,7 +52,7 @@ func TestASweepOfTheRateShowsLatency(t *testing.T) {
 	if want := "ops 4 2pl 20.0 ms 40.0 ms 1,000 occ 40.0 ms 80.0 ms 1,000"; !strings.Contains(got, want) {
 		t.Errorf("no %q in: %s", want, got)
 	}
-	if a := Answer(viewOf(results), nil); a.Mapped || !strings.HasPrefix(a.Tables[0].Title, "p99 latency by arrival rate") {
+	if a := Build(viewOf(results), Page(nil)); a.Mapped || !strings.HasPrefix(a.Tables[0].Title, "p99 latency by arrival rate") {
 		t.Errorf("the page opens with %+v", a)
 	}
 }

@@ -93,7 +93,7 @@ func newGrid(c *rank.Conclusion, maxRows, maxColumns int) Grid {
 }
 
 // Maps returns a grid for each main metric, beginning with the ranked one. It returns nil unless the view compares
-// rivals under several swept settings. They show the comparison of Answer if that is a map.
+// rivals under several swept settings. They show the comparison of a page's document if that is a map.
 func Maps(v *rank.View) (all []Grid) {
 	const maxCells = 24 // along each axis
 	c := v.Comparison
@@ -110,7 +110,7 @@ func Maps(v *rank.View) (all []Grid) {
 	if !hasMap(c) {
 		return nil
 	}
-	for _, conclusion := range append([]*rank.Conclusion{c.Conclusion()}, otherMetrics(c)...) {
+	for _, conclusion := range append([]*rank.Conclusion{c.Conclusion()}, mainMetrics(c)...) {
 		all = append(all, newGrid(conclusion, maxCells, maxCells))
 	}
 	return all
@@ -123,7 +123,7 @@ func hasMap(c *rank.Comparison) bool {
 // table returns the cells of the map as text, with the lowest row last as in the picture, or else the values if there are
 // no rivals.
 func (g Grid) table() answer.Table {
-	t := answer.Table{Title: g.Title, Names: len(g.Down), Note: g.Omitted}
+	t := answer.Table{Title: g.Title, Names: len(g.Down)}
 	for _, a := range g.Down {
 		t.Heads = append(t.Heads, a.Name())
 	}
@@ -155,30 +155,27 @@ func (g Grid) table() answer.Table {
 	return t
 }
 
-// wholeMapRows is the number of rows up to which the terminal shows all of a map.
+// wholeMapRows is the number of rows up to which a table shows all of a map. A map is the answer, so remarks must not take
+// its room.
 const wholeMapRows = 12
 
-// grid returns the table of a grid, with as many columns as fit.
-func (w *bodyWriter) grid(room int) string {
-	const frameLines = 5 // the title, the heads and the note
-	c, rows := w.Conclusion(), max(2, room-frameLines)
-	if hasRivals(w.Comparison) { // A map is the answer, so remarks must not take its room.
-		rows = max(wholeMapRows, rows-strings.Count(w.Wrap(ranktext.MapLegend(c)), "\n"))
+// byCell returns the form of a grid, which has a cell for each configuration.
+func (s *sheet) byCell() form {
+	c, rivals := s.Conclusion(), hasRivals(s.Comparison)
+	f := form{whole: size{len(s.Configurations), len(s.Along(len(s.Swept) - 1))}, least: size{2, 2}}
+	if rivals {
+		f.least.rows = wholeMapRows
 	}
-	for n := min(len(w.Along(len(w.Swept)-1)), w.Width/minColumnWidth); ; n-- {
-		if text, fits := newGrid(c, rows, n).text(w.Printer); fits || n <= 2 {
-			return text
+	f.table = func(z size) answer.Table {
+		g := newGrid(c, z.rows, z.columns)
+		t := g.table()
+		if rivals { // The cells of a map take several lines if they must.
+			t.Style, t.Prose = answer.Ruled, len(g.Across.Labels)
+			t.Note = s.note(g.Omitted, ranktext.MapLegend(c))
+		} else {
+			t.Style, t.Note = answer.Matrix, s.note(g.Omitted)
 		}
+		return t
 	}
-}
-
-// text returns the grid for a terminal, and whether its columns fit. The cells of a map take several lines if they must.
-func (g Grid) text(p prose.Printer) (text string, fits bool) {
-	t, legend := g.table().Plain(), ""
-	fits = t.OneLine(p.Width)
-	if hasRivals(g.Comparison) {
-		t.Prose = len(g.Across.Labels)
-		legend, fits = p.Wrap(ranktext.MapLegend(g.Conclusion)), t.Fits(p.Width)
-	}
-	return p.Wrap(g.Title) + t.Text(p.Width) + legend + seeDetails(p, g.Omitted), fits
+	return f
 }

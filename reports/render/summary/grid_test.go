@@ -23,6 +23,12 @@ func viewOf(results []*result.Result) *rank.View {
 	return v
 }
 
+// gridText returns the grid of a terminal that has the given number of lines for it.
+func gridText(runs []*result.Result, lines int) string {
+	v, p := viewOf(runs), prose.Printer{Width: layout.ScreenWidth}
+	return screenBudget(p, lines).fit(Terminal(p).newSheet(v.Comparison, v).byCell()).Text(p)
+}
+
 func TestSentenceOfAMapSaysWhere(t *testing.T) {
 	const to = "Timestamp ordering (`TO`) has the highest throughput"
 	for want, picture := range map[string][]string{ // order: independent cases
@@ -33,7 +39,7 @@ func TestSentenceOfAMapSaysWhere(t *testing.T) {
 		"No lead in throughput is significant; there is too little data for theta 0.9.":           {"===", "===", "???"},
 		to + " in 5 of 25 configurations (such as theta 1.5, ops 5), by up to 1.5×.":              {"t===t", "=====", "==t==", "=====", "t===t"},
 	} {
-		if a := Answer(viewOf(fake.Map(picture...)), nil); a.Sentence != want || !a.Mapped || a.Tables != nil {
+		if a := Build(viewOf(fake.Map(picture...)), Page(nil)); a.Sentence != want || !a.Mapped || a.Tables != nil {
 			t.Errorf("got %+v\nwant only a map, and %s", a, want)
 		}
 	}
@@ -55,7 +61,7 @@ func TestWhichSweepsHaveMaps(t *testing.T) {
 		"the best load is the answer":    {loads, "false 1 4"},
 	} {
 		v := viewOf(c.results)
-		if a := Answer(v, nil); fmt.Sprint(a.Mapped, len(a.Tables), len(Maps(v))) != c.want {
+		if a := Build(v, Page(nil)); fmt.Sprint(a.Mapped, len(a.Tables), len(Maps(v))) != c.want {
 			t.Errorf("%s: mapped is %v, with %d tables and %d maps; want %s", name, a.Mapped, len(a.Tables), len(Maps(v)), c.want)
 		}
 	}
@@ -64,10 +70,9 @@ func TestWhichSweepsHaveMaps(t *testing.T) {
 func TestTerminalHasTheMarksOfTheMap(t *testing.T) {
 	runs := fake.Map("=?t", "2t=")
 	runs[len(runs)-1].Verdict = result.VerdictIsolation
-	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
 	const want = "0.6 2PL 1.50× TO 1.50× – 0.3 all tie ░░░ TO 1.50× " + // The rows are in the order of the picture.
 		"number: lead over the rest · ░░░ too little data · tie: negligible difference · – not comparable · compared: 2PL, TO"
-	if text := w.grid(20); !strings.HasSuffix(strings.Join(strings.Fields(text), " "), want) {
+	if text := gridText(runs, 20); !strings.HasSuffix(strings.Join(strings.Fields(text), " "), want) {
 		t.Errorf("want %q in:\n%s", want, text)
 	}
 }
@@ -75,10 +80,9 @@ func TestTerminalHasTheMarksOfTheMap(t *testing.T) {
 func TestTerminalNamesSharedLeadsInEveryColumn(t *testing.T) {
 	for columns, want := range map[int]string{3: "2PL, TO 2.00× 2PL, TO 2.00×", 7: "2PL, TO 2PL, TO"} { // order: independent cases
 		runs := fake.WithLoser(fake.Map(strings.Repeat("=", columns), strings.Repeat("t", columns)), "occ", 500)
-		w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-		text := strings.Join(strings.Fields(w.grid(20)), " ")
+		text := strings.Join(strings.Fields(gridText(runs, 20)), " ")
 		if !strings.Contains(text, want) || strings.Count(text, "2.00×") != columns {
-			t.Errorf("want %q and %d margins in:\n%s", want, columns, w.grid(20))
+			t.Errorf("want %q and %d margins in:\n%s", want, columns, gridText(runs, 20))
 		}
 	}
 }
@@ -89,9 +93,8 @@ func TestKeyTellsATieOfSomeFromASharedLead(t *testing.T) {
 		for _, r := range runs[8:] {
 			r.Confidence.Throughput.Half = throughput / 40
 		}
-		w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-		if text := strings.Join(strings.Fields(w.grid(20)), " "); strings.Contains(text, "names that tie") != explained {
-			t.Errorf("with a rival of %v txn/s:\n%s", throughput, w.grid(20))
+		if text := strings.Join(strings.Fields(gridText(runs, 20)), " "); strings.Contains(text, "names that tie") != explained {
+			t.Errorf("with a rival of %v txn/s:\n%s", throughput, gridText(runs, 20))
 		}
 	}
 }
@@ -110,10 +113,10 @@ func TestAnswerHasTheTradeOffAndItsReason(t *testing.T) {
 	}
 	const want = "For theta 0.9, `TO` has the highest throughput, but `2PL` has the lowest p99 latency. " +
 		"Main overhead there (share of latency): retry backoff 75% under `TO`, lock wait 75% under `2PL`."
-	if got := Answer(viewOf(runs), nil).TradeOff; got != want {
+	if got := Build(viewOf(runs), Page(nil)).TradeOff; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	if got := Answer(viewOf(fake.Map("=2==")), nil).TradeOff; got != "" {
+	if got := Build(viewOf(fake.Map("=2==")), Page(nil)).TradeOff; got != "" {
 		t.Errorf("without a cost or an overhead: %s", got)
 	}
 }
@@ -124,7 +127,7 @@ func TestSweepHasOneLineForEachRemedy(t *testing.T) {
 	fake.Unsteady(runs[0])
 	runs[0].AddNotes(finding.Note(finding.Unsteady, longer))
 	runs[3].AddNotes(finding.Note(finding.ShortWindow, longer))
-	if got := prose.Breakable(strings.Join(Answer(viewOf(runs), nil).Caveats, "\n")); got != "Not in steady state (`2PL`); short window (`TO`); use --extend both." {
+	if got := prose.Breakable(strings.Join(Build(viewOf(runs), Page(nil)).Caveats, "\n")); got != "Not in steady state (`2PL`); short window (`TO`); use --extend both." {
 		t.Error(got)
 	}
 }
@@ -149,7 +152,7 @@ func TestBestValuesAgreeWithTheMap(t *testing.T) {
 	for lead, wins := range map[float64]bool{1021: false, 1100: true} { // order: independent cases
 		runs[3].Throughput = lead
 		v := viewOf(runs)
-		if sentence := Answer(v, nil).Sentence; strings.Contains(sentence, "has the highest") != wins || (len(Maps(v)[0].SoleLeads()) > 0) != wins {
+		if sentence := Build(v, Page(nil)).Sentence; strings.Contains(sentence, "has the highest") != wins || (len(Maps(v)[0].SoleLeads()) > 0) != wins {
 			t.Errorf("with %v, the map has the leads %d: %s", lead, len(Maps(v)[0].SoleLeads()), sentence)
 		}
 	}
@@ -160,19 +163,17 @@ func TestWinnerWithoutARankedRivalHasNoMarginAndNoTradeOff(t *testing.T) {
 	runs := fake.Map("t=", "==")
 	runs[0].Evidence().Backlog.Grows = true
 	runs[1].Breakdown[0], runs[1].Breakdown[wire.PartBackoff] = 25, 75
-	if got := Answer(viewOf(runs), nil).TradeOff; strings.Contains(got, "lowest") {
+	if got := Build(viewOf(runs), Page(nil)).TradeOff; strings.Contains(got, "lowest") {
 		t.Error(got)
 	}
-	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-	if text := strings.Join(strings.Fields(w.grid(20)), " "); !strings.Contains(text, "0.3 TO only all tie") || !strings.Contains(text, "only: no rival") {
+	if text := strings.Join(strings.Fields(gridText(runs, 20)), " "); !strings.Contains(text, "0.3 TO only all tie") || !strings.Contains(text, "only: no rival") {
 		t.Error(text)
 	}
 }
 
 func TestTerminalHasAllOfAMapOfTenRows(t *testing.T) {
 	runs := fake.Map(slices.Repeat([]string{"t="}, 10)...)
-	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: rank.Compare(rank.By{}, runs)}
-	if text := w.grid(8); strings.Count(text, "TO 1") != 10 {
+	if text := gridText(runs, 8); strings.Count(text, "TO 1") != 10 {
 		t.Error(text)
 	}
 }

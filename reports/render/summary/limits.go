@@ -28,8 +28,10 @@ func Limits(s *loadlimit.Report, table string, p prose.Printer) string {
 	if len(s.Runs) == 0 {
 		return ""
 	}
-	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	return prose.Sections(sc.settingsLine(), sc.failures(), table, ranktext.OwnSettingLines(sc.Comparison, p.Width),
+	c := rank.Compare(rank.By{}, s.Runs)
+	var d Document
+	d.Facts, d.Passed = settingsLine(c, false)
+	return prose.Sections(d.factsText(p), failures(c, p), table, ranktext.OwnSettings(c).Text(p),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 

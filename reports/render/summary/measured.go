@@ -4,120 +4,87 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/layout"
 	"interleave/reports/analysis/calreport"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/caltext"
-	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
 )
 
-// predictedName stands below the name of a measured variant.
-const predictedName = "  predicted"
+// withPredictions puts a row for the prediction below each measured row of a configuration. Each side is ranked on its own.
+func (s *sheet) withPredictions(rows []answer.Row, conf int, cells func(entry) []answer.Cell) (all []answer.Row) {
+	for _, row := range rows {
+		all = append(all, row)
+		if row.Cells == nil {
+			continue
+		}
+		measured := s.Configurations[conf].Variant(row.Cells[0].Text)
+		if rivals, prediction := predictionOf(measured, s.model); rivals != nil {
+			e := entry{Variant: &prediction, conf: conf, standing: rivals.Standing(), measured: measured}
+			all = append(all, answer.Row{Cells: append(answer.Cells("  predicted"), cells(e)...)})
+		}
+	}
+	return all
+}
 
-// measuredSummary is the summary of measurements, each with its prediction on the next line. Each side is ranked on its
-// own. It shows every row, however many there are.
-func measuredSummary(all *screen, measured, predicted []*result.Result) string {
-	by, p := all.By, all.Printer
-	s, model := newScreen(rank.Compare(by, measured), p), newScreen(rank.Compare(by, predicted), p)
-	accuracy := accuracyOf(s.Comparison, model.Comparison)
-	errorOf := map[*result.Result]string{} // by the first run of a predicted variant
-	cols := pairedColumns(s, model, func(v *rank.Variant, _ layout.Styler) string { return errorOf[v.Runs[0]] })
-	var tables []string
-	for _, conf := range skewFirst(s.Configurations, firstRun) {
-		both, text := conf.Variants, ""
-		if predictions, _ := predictionOf(&conf.Variants[0], model.Comparison); predictions != nil {
-			both = slices.Concat(both, predictions.Variants)
-		}
-		cols.scaleTo(both)
-		if len(s.Configurations) > 1 {
-			text = ranktext.Title(&conf) + "\n"
-		}
-		strong := conf.ByRank(true)
-		for j, v := range slices.Concat(strong, conf.ByRank(false)) {
-			if j == len(strong) {
-				text += s.Style.Faint(ranktext.WeakerHeading) + "\n"
-			}
-			text += cols.line(v.Name, &v, conf.Standing())
-			rivals, prediction := predictionOf(&v, model.Comparison)
-			if rivals == nil {
-				continue
-			}
-			row := calreport.RowOf(accuracy.Metrics, v.Runs, prediction.Runs)
-			if e, defined := row.Error(by.Metric()); defined {
-				errorOf[prediction.Runs[0]] = errorCell(by.Metric(), e)
-			}
-			text += cols.line(predictedName, &prediction, rivals.Standing())
-		}
-		tables = append(tables, text)
+// predictionError is the cell with the error in the ranked metric, which only the row of a prediction has.
+func (s *sheet) predictionError(e entry) answer.Cell {
+	if e.measured == nil {
+		return answer.Cell{}
 	}
-	s.found = all.found
-	failures := s.failures() + model.failures()
-	table := cols.heads() + prose.Sections(tables...)
-	if verdicts := recoveries(s.Comparison, model.Comparison); verdicts.Rows != nil {
-		table = prose.Sections(verdicts.Text(s.Width), table)
+	return answer.Cell{Text: errorText(s.By.Metric(), e.measured, e.Variant)}
+}
+
+// prediction is the cell with the predicted time to recover if there are faults, and otherwise that of the ranked metric.
+func (s *sheet) prediction(e entry) answer.Cell {
+	rivals, prediction := predictionOf(e.Variant, s.model)
+	switch {
+	case rivals == nil:
+		return answer.Cell{Text: "–"}
+	case s.faults:
+		return answer.Cell{Text: recoveryText(&prediction)}
 	}
-	return prose.Sections(s.heading()+s.rankingHeading(s.Comparison), failures, table, caltext.ErrorTable(accuracy, s.Width),
-		s.Sentences(s.runs.Machines())+s.remarks())
+	cell := answer.Cell{Text: ranktext.ValueCell(&prediction)}
+	if text := errorText(s.By.Metric(), e.Variant, &prediction); text != "" {
+		cell.Interval = "error " + text
+	}
+	return cell
+}
+
+// errorText returns the error of a prediction in a metric, or "" if that is undefined.
+func errorText(m metric.Metric, measured, prediction *rank.Variant) string {
+	row := calreport.RowOf([]metric.Metric{m}, measured.Runs, prediction.Runs)
+	if e, defined := row.Error(m); defined {
+		return caltext.ErrorText(m, e)
+	}
+	return ""
 }
 
 // recoveries sets the measured verdict of each open loop with a surge beside the predicted one.
-func recoveries(measured, model *rank.Comparison) layout.Table {
-	t := layout.Table{Heads: []string{"Time to recover", "measured", "predicted"}, Names: 1}
-	for i := range measured.Configurations {
-		conf := &measured.Configurations[i]
+func (s *sheet) recoveries() answer.Table {
+	t := answer.Table{Heads: []string{"Time to recover", "measured", "predicted"}, Names: 1}
+	for i := range s.Configurations {
+		conf := &s.Configurations[i]
 		for _, v := range rank.InRowOrder(conf.InRankOrder()) {
-			if rivals, prediction := predictionOf(&v, model); rivals != nil && v.Runs[0].RecoveryVerdict() != "" {
-				t.Add(nameWithSettings(measured, conf, &prediction), recoveryCell(&v), recoveryCell(&prediction))
+			rivals, prediction := predictionOf(&v, s.model)
+			if rivals == nil || v.Runs[0].RecoveryVerdict() == "" {
+				continue
 			}
+			name := prediction.Name
+			if len(s.Configurations) > 1 {
+				name += ", " + ranktext.Title(conf)
+			}
+			t.Rows = append(t.Rows, answer.Row{Cells: answer.Cells(name, recoveryText(&v), recoveryText(&prediction))})
 		}
 	}
 	return t
 }
 
-func recoveryCell(v *rank.Variant) string {
+func recoveryText(v *rank.Variant) string {
 	return runtext.AvailabilityIntervals(v.Runs, runtext.TimeToRecover)[0]
-}
-
-// nameWithSettings names a variant in a table that has all configurations of a comparison.
-func nameWithSettings(c *rank.Comparison, conf *rank.Configuration, v *rank.Variant) string {
-	if len(c.Configurations) == 1 {
-		return v.Name
-	}
-	return v.Name + ", " + ranktext.Title(conf)
-}
-
-// pairedColumns returns columns that fit both sides, and end with the error of a prediction.
-func pairedColumns(measured, predicted *screen, cell func(*rank.Variant, layout.Styler) string) *columns {
-	cols := (&bodyWriter{Comparison: measured.Comparison, Printer: measured.Printer}).columns()
-	other := (&bodyWriter{Comparison: predicted.Comparison, Printer: predicted.Printer}).columns()
-	cols.name = max(cols.name, len(predictedName))
-	cols.half = max(cols.half, other.half)
-	cols.ratio, cols.maxValue = max(cols.ratio, other.ratio), max(cols.maxValue, other.maxValue)
-	for _, conf := range predicted.Configurations {
-		for i := range conf.Variants {
-			cols.value = max(cols.value, layout.Width(ranktext.ValueText(&conf.Variants[i])))
-		}
-	}
-	cols.remark = remarkColumn{[2]string{"", layout.PadLeft("error", errorWidth)}, cell, true}
-	cols.overhead, cols.bar = errorWidth, 0
-	cols.fit(measured.Width)
-	return cols
-}
-
-// errorWidth fits "+99.9 pp".
-const errorWidth = 8
-
-func errorCell(m metric.Metric, e float64) string {
-	text := caltext.ErrorText(m, e)
-	if layout.Width(text) > errorWidth && m.Unit != metric.Share {
-		text = ">+9999%"
-	}
-	return layout.PadLeft(text, errorWidth)
 }
 
 // predictionOf finds the simulated variant with the settings of a measured one. conf is nil if it was interrupted.
@@ -161,42 +128,22 @@ func accuracyOf(measured, model *rank.Comparison) *calreport.Report {
 	return accuracy
 }
 
-// PredictionErrors returns the errors of each metric over all rows, and the prediction of each row.
-func PredictionErrors(by rank.By, measured, predicted []*result.Result) (byMetric, byRow answer.Table) {
-	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
-	accuracy := accuracyOf(c, model)
-	rows := &pageTable{Comparison: c, view: &rank.View{Comparison: c}, columns: []pageColumn{metricColumn(c.Conclusion()), predictionColumn(model)}}
-	if model.JudgedByFaults() {
-		rows.columns[0] = textColumn(runtext.TimeToRecover.Title, recoveryCell)
+// predictionErrors returns the table of the errors of each metric over all rows.
+func (s *sheet) predictionErrors() answer.Table {
+	accuracy := accuracyOf(s.Comparison, s.model)
+	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared())))
+}
+
+// withMedianError adds a clause on the accuracy of the predictions of the ranked metric to a sentence, if there are any.
+func (b *builder) withMedianError(sentence string) string {
+	if b.model == nil {
+		return sentence
 	}
-	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared()))), rows.byRow(len(measured))
-}
-
-// predictionColumn has the prediction of the time to recover if there are faults, and otherwise that of the ranked metric.
-func predictionColumn(model *rank.Comparison) pageColumn {
-	return pageColumn{"predicted", func(_ int, v *rank.Variant) answer.Cell {
-		rivals, prediction := predictionOf(v, model)
-		switch {
-		case rivals == nil:
-			return answer.Cell{Text: "–"}
-		case model.JudgedByFaults():
-			return answer.Cell{Text: recoveryCell(&prediction)}
-		}
-		m, cell := model.By.Metric(), answer.Cell{Text: ranktext.ValueCell(&prediction)}
-		row := calreport.RowOf([]metric.Metric{m}, v.Runs, prediction.Runs)
-		if e, defined := row.Error(m); defined {
-			cell.Interval = "error " + caltext.ErrorText(m, e)
-		}
-		return cell
-	}}
-}
-
-// medianError returns a clause on the accuracy of the predictions of the ranked metric, or "".
-func medianError(measured, model *rank.Comparison) string {
-	m := measured.By.Metric()
-	a := calreport.AccuracyOf(accuracyOf(measured, model).Rows, m)
+	m := b.judged.By.Metric()
+	a := calreport.AccuracyOf(accuracyOf(b.judged, b.model).Rows, m)
 	if a.Rows == 0 {
-		return ""
+		return sentence
 	}
-	return "; the predicted " + m.Title() + " has a median error of " + strings.TrimPrefix(caltext.ErrorText(m, a.Median), "+")
+	median := strings.TrimPrefix(caltext.ErrorText(m, a.Median), "+")
+	return strings.TrimSuffix(sentence, ".") + "; the predicted " + m.Title() + " has a median error of " + median + "."
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/finding"
 	"interleave/reports/result"
@@ -17,7 +18,7 @@ func TestMeasurementStandsAboveItsPrediction(t *testing.T) {
 	results := append(fake.Measured("2pl", `"ops":1`, 150, 100), fake.Measured("occ", `"ops":1`, 120, 200)...)
 	text := func(results []*result.Result) string {
 		var b strings.Builder
-		if err := Write(&b, rank.By{}, results, layout.ScreenWidth); err != nil {
+		if err := Write(&b, rank.By{}, dimension.Layout{}, results, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
 		return layout.Plain(b.String())
@@ -46,7 +47,7 @@ func TestVerdictsStandSideBySide(t *testing.T) {
 	}
 	pair[0].Availability.RecoveryNS = new(int64(3e9))
 	var b strings.Builder
-	if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
+	if err := Write(&b, rank.By{}, dimension.Layout{}, pair, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	if !regexp.MustCompile(`measured +predicted\n.*\n2pl +collapsed +3.00 s\n`).MatchString(layout.Plain(b.String())) {
@@ -66,7 +67,7 @@ func TestFittedSettingsAreStatedOnce(t *testing.T) {
 		pair[1].Command = "simulate measure --network 0s"
 		pair[1].Measured.Procedure = &result.Procedure{Fitted: []string{"network", "cpus", "cpu-log", "shared-cpus"}}
 		var b strings.Builder
-		if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
+		if err := Write(&b, rank.By{}, dimension.Layout{}, pair, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
 		want += ", with no added delays. Fitted mean times: network 1.00 ms, cpu-log 3.00 ms."
@@ -82,7 +83,7 @@ func TestAdviceSuitsAMeasurement(t *testing.T) {
 	pair[0].WarmupNS, pair[0].WindowNS = 2e8, 18e8
 	pair[0].AddNotes(finding.Note(finding.ShortWindow, note.Args{Changes: note.Changes{}.Set("extend", "both").Omit("duration")}))
 	var b strings.Builder
-	if err := Write(&b, rank.By{}, pair, layout.ScreenWidth); err != nil {
+	if err := Write(&b, rank.By{}, dimension.Layout{}, pair, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	if got := strings.Join(strings.Fields(layout.Plain(b.String())), " "); !strings.Contains(got, "use --duration 8s") || strings.Contains(got, "extend") {

@@ -5,9 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/loadlimit"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
+	"interleave/reports/render/runtext"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 )
@@ -46,14 +50,14 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 			results = append(results, r)
 		}
 		var b strings.Builder
-		if err := Write(&b, rank.ByThroughput, results, 120); err != nil {
+		if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, 120); err != nil {
 			t.Fatal(err)
 		}
 		screen, count := b.String(), min(len(c.want), 1)
 		if !strings.Contains(screen, c.want+"\n") || strings.Count(screen, c.note[:6]) != count || !strings.Contains(screen, "another note") {
 			t.Errorf("want %q once, and the other note:\n%s", c.want, screen)
 		}
-		if notes := narrate(results).Notes; slices.Contains(notes, c.want) != (count == 1) {
+		if notes := detailsOf(results).Notes; slices.Contains(notes, label.CapitalsIn(results, c.want)[0]) != (count == 1) {
 			t.Errorf("want %q in the overview: %q", c.want, notes)
 		}
 	}
@@ -68,7 +72,7 @@ func TestFailedRunKeepsTheOtherRunsNotes(t *testing.T) {
 	fake.SetNotes(failed, cpu, caveat)
 	for bias, results := range [][]*result.Result{{favoured, failed}, {plain, favoured, failed}} {
 		var b strings.Builder
-		if err := Write(&b, rank.ByThroughput, results, 120); err != nil {
+		if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, 120); err != nil {
 			t.Fatal(err)
 		}
 		for note, want := range map[string]int{"adds a round trip for protocol rc": bias, cpu: 1, caveat: 1} {
@@ -86,10 +90,10 @@ func TestMeasuredRunIsNoRival(t *testing.T) {
 	predicted.Checks = []result.Check{{Name: "reads", Status: result.CheckPassed}, {Name: "replicas", Status: result.CheckPassed}}
 	measured.Measured, measured.Checks = &result.Measurement{System: "PostgreSQL 15"}, predicted.Checks[:1]
 	var b strings.Builder
-	if err := Write(&b, rank.ByThroughput, []*result.Result{predicted, measured}, 120); err != nil {
+	if err := Write(&b, rank.ByThroughput, dimension.Layout{}, []*result.Result{predicted, measured}, 120); err != nil {
 		t.Fatal(err)
 	}
-	passed := newScreen(rank.Compare(rank.ByThroughput, []*result.Result{predicted, measured}), prose.Printer{}).runs.Checks(result.CheckPassed)
+	passed := (&runtext.Writer{Set: runset.New([]*result.Result{predicted, measured})}).Checks(result.CheckPassed)
 	if screen := b.String(); strings.Contains(screen, "bias: ") || passed != "Passed: reads" {
 		t.Errorf("want no bias, and only the check of reads:\n%s%s", screen, passed)
 	}
@@ -162,7 +166,7 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 		results := besideUpperBound("2pl", "occ", "to", "mvto")
 		c.change(results)
 		var b strings.Builder
-		if err := Write(&b, rank.ByThroughput, results, 120); err != nil {
+		if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, 120); err != nil {
 			t.Fatal(err)
 		}
 		if text := b.String(); !strings.Contains(text, c.want) || strings.Contains(text, c.not) {

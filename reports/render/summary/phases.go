@@ -56,16 +56,16 @@ func winner(s rank.Standing, name func(*rank.Variant) string) string {
 	}
 }
 
-// table has a row for each phase, and a column for each of the best variants. name returns the heading of a variant.
-func (r *phaseRanking) table(name func(*rank.Variant) string) answer.Table {
+// table has a row for each phase, and a column for each of the best variants.
+func (r *phaseRanking) table(m Medium) answer.Table {
 	const maxRows, maxVariants = 12, 5
-	confs := layout.Sampled(r.indexesBySkew(), max(2, maxRows/len(r.phases)))
-	phases, variants := layout.Sampled(r.phases, max(3, maxRows/len(confs))), chooseRows(r.Comparison, maxVariants)
+	confs := layout.Sampled(configurationsBySkew(r.Comparison), max(2, maxRows/len(r.phases)))
+	phases, variants := layout.Sampled(r.phases, max(3, maxRows/len(confs))), chooseRows(r.Comparison, r.Conclusion().Standings, maxVariants)
 	t := answer.Table{Title: ranktext.MetricHeading(r.by) + " by phase", Heads: []string{"phase", "start"}, Names: 1, Prose: 1}
 	for i := range variants {
-		head := name(&variants[i])
+		head := m.name(&variants[i])
 		if !variants[i].Serializable() {
-			head += " *"
+			head += weakerMark
 		}
 		t.Heads = append(t.Heads, head)
 	}
@@ -85,22 +85,20 @@ func (r *phaseRanking) table(name func(*rank.Variant) string) answer.Table {
 				if own := s.Variant(v.Name); own != nil {
 					cell = ranktext.MarkedCell(s, own)
 				}
+				if !m.page && cell.Mark != answer.Warning { // A terminal is narrow, and the column of winners replaces the marks.
+					cell = answer.Cell{Text: cell.Text}
+				}
 				cells = append(cells, cell)
 			}
 			if hasRivals(r.Comparison) {
-				cells = append(cells, answer.Cell{Text: winner(s, name)})
+				cells = append(cells, answer.Cell{Text: winner(s, m.name)})
 			}
 			t.Rows = append(t.Rows, answer.Row{Cells: append(cells, answer.Cell{Text: runtext.PhaseSettings(p)})})
 		}
 	}
-	t.Note = omitted(prose.OfAll(len(phases), len(r.phases), "phases"), prose.OfAll(len(variants), len(r.Rows()), "protocols"),
-		prose.OfAll(len(confs), len(r.Configurations), "configurations"))
+	t.Note = m.note(omitted(prose.OfAll(len(phases), len(r.phases), "phases"), prose.OfAll(len(variants), len(r.Rows()), "protocols"),
+		prose.OfAll(len(confs), len(r.Configurations), "configurations")))
 	return t
-}
-
-func (r *phaseRanking) indexesBySkew() []int {
-	all := (&pageTable{Comparison: r.Comparison}).indexes()
-	return skewFirst(all, func(i int) *result.Result { return firstRun(r.Configurations[i]) })
 }
 
 // sentence says who wins which phases, or returns "" if the comparison has no rivals or several configurations.
@@ -133,21 +131,4 @@ func (r *phaseRanking) sentence() string {
 		}
 	}
 	return "By phase, " + strings.Join(clauses, "; ") + "."
-}
-
-// phaseTable returns the table of the phases for a terminal, in which its column of winners replaces the marks.
-func (s *screen) phaseTable() string {
-	r := rankPhases(s.Comparison)
-	if r == nil {
-		return ""
-	}
-	t := r.table(func(v *rank.Variant) string { return v.Name })
-	for _, row := range t.Rows {
-		for i, c := range row.Cells {
-			if c.Mark != answer.Warning {
-				row.Cells[i] = answer.Cell{Text: c.Text}
-			}
-		}
-	}
-	return s.Wrap(t.Title) + t.Plain().Text(s.Width) + seeDetails(s.Printer, t.Note) + "\n"
 }

@@ -14,7 +14,7 @@ import (
 func TestEachPhaseHasItsWinner(t *testing.T) {
 	runs := []*result.Result{fake.Phased("2pl", 1, 2000, 200, 1000, 3000), fake.Phased("occ", 1, 1000, 400, 1000, 1500)}
 	view, _ := rank.NewView(rank.By{}, runs, dimension.Layout{})
-	a := Answer(view, nil)
+	a := Build(view, Page(nil))
 	if want := "By phase, 2PL wins p1 and p4; OCC wins p2; the lead is tied in p3."; !strings.Contains(strings.ReplaceAll(a.Sentence, "`", ""), want) {
 		t.Errorf("%s\nwant %s", a.Sentence, want)
 	}
@@ -34,7 +34,7 @@ func TestEachPhaseHasItsWinner(t *testing.T) {
 func TestOtherPhasesAreNotRankedTogether(t *testing.T) {
 	runs := []*result.Result{fake.Phased("2pl", 1, 2000, 200), fake.Phased("2pl", 1, 1000, 400, 1000)}
 	view, _ := rank.NewView(rank.By{}, runs, dimension.Layout{})
-	for _, table := range Answer(view, nil).Tables {
+	for _, table := range Build(view, Page(nil)).Tables {
 		if strings.HasSuffix(table.Title, "by phase") {
 			t.Errorf("runs with different phases have the table %q", table.Title)
 		}

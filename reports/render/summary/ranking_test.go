@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/testutil/suite"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
@@ -20,7 +21,7 @@ import (
 func rankedSummary(t *testing.T, by rank.By, results []*result.Result) string {
 	t.Helper()
 	var b strings.Builder
-	if err := Write(&b, by, results, layout.ScreenWidth); err != nil {
+	if err := Write(&b, by, dimension.Layout{}, results, layout.ScreenWidth); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

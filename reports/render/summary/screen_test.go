@@ -7,6 +7,7 @@ import (
 	"interleave/internal/base/layout"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/internal/testutil/golden"
+	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
@@ -52,7 +53,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 		"two distributions": sweep(4, "uniform", "zipfian"), "all on two": sweep(len(names), "uniform", "zipfian"), "many distributions": sweep(4, many...),
 	} {
 		var b strings.Builder
-		if err := Write(&b, rank.ByThroughput, results, layout.ScreenWidth); err != nil {
+		if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
 		lines := strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n")
@@ -85,7 +86,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 func TestSummaryGolden(t *testing.T) {
 	for file, results := range map[string][]*result.Result{"summary.txt": fake.SkewSweep("0", "0.8"), "sweep.txt": fake.SkewSweep("0", "0.6", "0.9", "1.2")} {
 		var b strings.Builder
-		if err := Write(&b, rank.ByThroughput, results, layout.ScreenWidth); err != nil {
+		if err := Write(&b, rank.ByThroughput, dimension.Layout{}, results, layout.ScreenWidth); err != nil {
 			t.Fatal(err)
 		}
 		golden.Check(t, file, b.String())

@@ -23,10 +23,10 @@ func TestSummaryNamesTheVictimsOfEachProtocol(t *testing.T) {
 		return r
 	}
 	runs := []*result.Result{run("2pl", 27, 4, result.Starvation{BlockingNS: 2, RestartsNS: 1}), run("occ", 0, 12, result.Starvation{RestartsNS: 1})}
-	text := summaryLine(t, runs...) + prose.Breakable(narrate(runs).Starved[0])
+	text := summaryLine(t, runs...) + prose.Breakable(detailsOf(runs).Starved[0])
 	for _, want := range []string{
 		"10% 0 4.0% occ", "10% 0 12% Starved", "worst first: occ long 12% by restarts 2pl long 4.0% by waiting, short 3.0% by waiting",
-		"occ, class long, 12% by restarts",
+		"OCC, class long, 12% by restarts",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
@@ -45,7 +45,7 @@ func TestUndefinedStarvationHasItsReason(t *testing.T) {
 	r := fake.Run("a", 100, 1)
 	r.Starvation = &result.Starvation{Censored: true, Threshold: &result.Threshold{AfterNS: 40e9}}
 	const reason = "a run of 10.0 s is too short; a threshold of 40.0 s needs 80.0 s"
-	for _, text := range []string{summaryLine(t, r), prose.Breakable(strings.Join(narrate([]*result.Result{r}).Notes, " "))} {
+	for _, text := range []string{summaryLine(t, r), prose.Breakable(strings.Join(detailsOf([]*result.Result{r}).Notes, " "))} {
 		if !strings.Contains(text, reason) || strings.Contains(text, " 0%") {
 			t.Errorf("want no share, but %q, in %s", reason, text)
 		}

@@ -1,4 +1,4 @@
-package summary
+package answer
 
 import "testing"
 

@@ -78,7 +78,7 @@ func TestOverviewAnswer(t *testing.T) {
 			run("2pl", strong, 1, 100, 9), run("to", strong, 1, 300, 9), run("mvto", strong, 1, 301, 9),
 		},
 	} {
-		if got := narrate(results).Headline[0]; got != want {
+		if got := sentencesOf(results)[0]; got != want {
 			t.Errorf("%s\nwant %s", got, want)
 		}
 	}
@@ -98,7 +98,7 @@ func TestLeadersIncludeTheBest(t *testing.T) {
 				results = append(results, overviewRun(protocol, "serializable", float64(theta), rates[i], 9))
 			}
 		}
-		got := narrate(results).Headline
+		got := sentencesOf(results)
 		if !strings.HasSuffix(got[0], "at times with others, but in places there is too little data to separate them.") || strings.Contains(got[0], "`2pl`") {
 			t.Errorf("2pl is fastest for theta %d: %q", level, got)
 		}
@@ -113,7 +113,7 @@ func TestEveryLeadIsStated(t *testing.T) {
 		}
 	}
 	const want = "Two-phase locking (`2pl`) has the highest throughput in 2 of 6 configurations, and timestamp ordering (`to`) in 2 of 6 configurations."
-	if got := narrate(results).Headline[0]; got != want {
+	if got := sentencesOf(results)[0]; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 }
@@ -130,7 +130,7 @@ func TestPairedSeeds(t *testing.T) {
 		}
 	}
 	const want = "Timestamp ordering (`to`) has the highest throughput: 518 txn/s, a lead of 1.1×."
-	if got := strings.Join(narrate(all).Headline, " "); got != want {
+	if got := strings.Join(sentencesOf(all), " "); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 }
@@ -145,11 +145,14 @@ func TestSeedsOfSome(t *testing.T) {
 			results = append(results, r)
 		}
 	}
-	if got := narrate(results).Settings; !strings.HasSuffix(got, "mean of 2 to 3 seeds · 1 of 6 runs missing") {
+	if got := detailsOf(results).Settings; !strings.HasSuffix(got, "mean of 2 to 3 seeds · 1 of 6 runs missing") {
 		t.Errorf("the settings are %s", got)
 	}
 }
 
-func narrate(results []*result.Result) *Narrative {
-	return Narrate(rank.Compare(rank.ByThroughput, results), results, nil)
+// sentencesOf returns the conclusion of a page, with the names of protocols as the user types them.
+func sentencesOf(results []*result.Result) []string {
+	return conclusionOf(rank.Compare(rank.ByThroughput, results))
 }
+
+func detailsOf(results []*result.Result) Details { return Build(viewOf(results), Page(nil)).Details }
