@@ -260,6 +260,13 @@ func TestCostOfOneRowDoesNotEnterTheFit(t *testing.T) {
 	}
 }
 
+func TestGivenDefaultCostIsNotFitted(t *testing.T) {
+	s, _ := studyOf(t, "protocol: to, cpu-message: 5us")
+	if chosen := newProber(s).chosenCosts(); fmt.Sprint(chosen) != "map[cpu-message:5µs]" {
+		t.Errorf("the probes have %v", chosen)
+	}
+}
+
 func TestSlowDiskUnderTheDefaultDelay(t *testing.T) {
 	for _, c := range []struct {
 		yaml, dir string
