@@ -30,7 +30,7 @@ import (
 func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats) *diagnosis.Observations {
 	load := r.observeLoad()
 	return &diagnosis.Observations{
-		Settings:   observeSettings(&r.spec, r.net.Config()),
+		Settings:   observeSetup(&r.spec, r.net.Config()),
 		Protocol:   r.observeProtocol(),
 		Plan:       r.length.plan,
 		Snapshot:   r.length.snapshot(open),
@@ -44,20 +44,19 @@ func (r *run) observe(open []client.OpenRequest, control *txnproto.ControlStats)
 	}
 }
 
-func observeSettings(s *spec.Run, net *netsim.Config) diagnosis.Settings {
-	return diagnosis.Settings{
-		Changed:  slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !spec.Chooses(s, name) }),
-		Protocol: s.Protocol, Logic: s.Logic, Replication: s.Replication,
-		Shards: s.Shards, Replicas: s.Replicas, CopiesOfShard: s.Geography().ReplicasOfShard(), Machines: s.Machines,
-		Clients: s.Clients, PerClient: s.PerClient, MPL: s.MPL, MaxOpen: s.MaxOpen, MaxAttempts: s.MaxAttempts,
-		Rate: s.Rate, Loss: s.Loss,
-		FullyReplicated: s.Geography().FullyReplicated(), LeaderReads: nodes.ReadPathNamed(s.ReadPath), Timestamps: s.Timestamps, Retry: s.Retry, Policies: s.Policies(),
-		Backoff: s.Backoff, BackoffMax: s.BackoffMax, Think: s.Think.Mean(),
-		Warmup: s.Warmup, StarvationAfter: s.StarvationAfter,
-		CPUOp: s.CPUOp.Mean(), CPUCommit: s.CPUCommit.Mean(), CPUCheck: s.CPUCheck, CPURow: s.CPURow, CPUApply: s.CPUApply,
-		CPUMessage: s.CPUMessage, CPUWakeup: s.CPUWakeup, CPULog: s.CPULog, CPUs: s.CPUs, CPUSharing: cpuSharing(s), LogSyncs: s.LogSyncs, ParallelDisk: logDisk(s).Parallel,
-		Fsync: s.Fsync.Mean(), LocalLatency: s.LocalLatency, RoundTrip: net.LongestRoundTrip(), Loopback: net.Loopback.Mean(),
-		SQL: registry.Is(registry.Workload, s.Workload, "sql"),
+func observeSetup(s *spec.Run, net *netsim.Config) diagnosis.Setup {
+	return diagnosis.Setup{
+		Settings:        s.Settings,
+		Changed:         slices.DeleteFunc(diagnosis.WatchedSettings(), func(name string) bool { return !spec.Chooses(s, name) }),
+		CopiesOfShard:   s.Geography().ReplicasOfShard(),
+		FullyReplicated: s.Geography().FullyReplicated(),
+		LeaderReads:     nodes.ReadPathNamed(s.ReadPath),
+		CPUSharing:      cpuSharing(s),
+		Policies:        s.Policies(),
+		RoundTrip:       net.LongestRoundTrip(),
+		Loopback:        net.Loopback.Mean(),
+		ParallelDisk:    logDisk(s).Parallel,
+		SQL:             registry.Is(registry.Workload, s.Workload, "sql"),
 	}
 }
 

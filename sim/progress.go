@@ -231,8 +231,8 @@ func (p *progressMonitor) failZeroTime(open int) {
 }
 
 func (p *progressMonitor) advice() message.Message {
-	settings := observeSettings(p.spec, p.cluster.Config().Net.Config())
-	return diagnosis.LivelockAdvice(&settings)
+	setup := observeSetup(p.spec, p.cluster.Config().Net.Config())
+	return diagnosis.LivelockAdvice(&setup)
 }
 
 // explainAborts returns text that names the main abort reason. If the workload has several classes and exactly one

@@ -182,7 +182,7 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *result.Wall {
 	}
 }
 
-// describe records the spec, the command line, the fixed settings, the version and the execution mode.
+// describe stores the spec and its record, the command line, the fixed settings, the version and the execution mode.
 func (r *run) describe() error {
 	given := cmp.Or(r.asked, &r.timetable.given)
 	if used := r.timetable.given.Clients; used > given.Clients {
@@ -193,13 +193,14 @@ func (r *run) describe() error {
 		return fmt.Errorf("spec: %w", err)
 	}
 	r.result.Spec = text
+	r.result.Record = new(spec.RecordOf(given))
 	r.result.Command = given.Command()
 	r.result.FixedSettings = r.spec.Design().FixedSettings()
 	r.result.Version = Version
 	if f := protofile.Named(r.spec.Protocol); f != nil {
 		r.result.ProtocolFile = &result.ProtocolFile{Name: f.Base(), SHA256: f.Hash}
 	}
-	r.result.Execution = r.execution()
+	r.result.Execution = r.execution(r.result.Record)
 	return nil
 }
 

@@ -141,7 +141,7 @@ func (t *table) notePlaceholders(rows []sheet.Row, empty []string) {
 }
 
 // keepStarvationRule predicts the starved share by the rule that measured it. The commands in our own tables name
-// that rule, unless it is the former one; see runset.CommandWithRule.
+// that rule, unless it is the former one; see suggest.CommandWithRule.
 func (t *table) keepStarvationRule() {
 	const name = "starvation-rule"
 	hasStarved := slices.ContainsFunc(t.columns, func(c column) bool { return c.role == metricColumn && c.metric.CountsStarved() })

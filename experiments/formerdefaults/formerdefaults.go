@@ -11,9 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/settingtable"
 	"interleave/reports"
-	"interleave/reports/result"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -60,9 +58,9 @@ func explicit(r *reports.Result, run *spec.Run, changed map[string]bool) *report
 	for _, former := range spec.RetiredSettings(run, r.Version) {
 		stated[former.Setting] = former.Value
 	}
-	if r.Execution == nil {
-		c.Execution = &result.Execution{Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)}
-	}
+	// Both sides are judged by this release's requirements, so that a change in those is not taken for one of a setting.
+	c.Record = new(r.Settings().Record)
+	c.Record.Unused = spec.RecordOf(run).Unused
 	c.Spec = rewrite(r.Spec, params, stated)
 	return &c
 }

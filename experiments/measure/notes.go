@@ -17,6 +17,8 @@ func (s *Study) describe(r *result.Result, i int) {
 	run, predicted := &s.Runs[i], s.Predictions[i]
 	r.Measured.Procedure.Fitted = s.fitted(s.fit, run).names()
 	r.Spec, r.Execution, r.ProtocolFile = predicted.Spec, predicted.Execution, predicted.ProtocolFile
+	r.Record = new(predicted.Settings().Record)
+	r.Record.Request = spec.RequestOf(run, alwaysStated(run)...)
 	s.Rename(i, r)
 	r.Version, r.Command = predicted.Version, commandOf(run)
 	gate.MarkResponses(r)
@@ -52,9 +54,14 @@ func (s *Study) describe(r *result.Result, i int) {
 // commandOf returns the command that measures a run again. It states the settings whose defaults differ from those of
 // simulate run.
 func commandOf(run *spec.Run) string {
+	return run.CommandStating("simulate measure", alwaysStated(run)...)
+}
+
+// alwaysStated names the settings whose defaults in a measurement are not those of a simulation.
+func alwaysStated(run *spec.Run) []string {
 	stated := []string{"network", "fsync", "warmup"}
 	if run.Duration == 0 {
 		stated = append(stated, "requests")
 	}
-	return run.CommandStating("simulate measure", stated...)
+	return stated
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
 	"interleave/reports"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
@@ -36,7 +37,10 @@ func experimentKey(r *reports.Result) string {
 	return run.ExperimentKey()
 }
 
-func keyOf(r *reports.Result) string { return input.Printable(r.Settings().Configuration) }
+// keyOf returns the command of a result without its seed. A job's history stores it as the key of a configuration.
+func keyOf(r *reports.Result) string {
+	return input.Printable(shell.ParseCommand(runset.RequestedCommand(r)).Without("seed").String())
+}
 
 // byConfiguration groups the results that differ only in their seeds, in order of appearance.
 func byConfiguration(results []*reports.Result) (groups [][]*reports.Result) {

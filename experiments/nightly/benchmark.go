@@ -96,7 +96,7 @@ func (n *night) workloads() (all []workload, untimed int, err error) {
 		if run.Settings().Requests > maxTimedRequests && !run.Faulted() {
 			limit := strconv.Itoa(maxTimedRequests)
 			w.arguments = append(w.arguments, "--requests", limit)
-			w.settings = runset.Arguments(run.Settings().RunCommand.With("requests", limit).String())
+			w.settings = runset.Arguments(shell.ParseCommand(run.Command).With("requests", limit).String())
 		}
 		all = append(all, w)
 	}

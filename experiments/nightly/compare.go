@@ -232,7 +232,7 @@ func (n *night) compareMetrics(title string, matches []regress.Match) metricsOf 
 		if f.Changes != nil {
 			since = d.night(d.reference(keyOf(f.Runs[0]), f.Changes[0].Name))
 		}
-		r.suspect = &suspectRange{since: since, title: since.label("the baseline"), settings: runset.Arguments(f.Command)}
+		r.suspect = &suspectRange{since: since, title: since.label("the baseline"), settings: runset.Arguments(changes.CommandOf(f))}
 	}
 	n.entry.Regressed = assessedAs(regress.Regression, rep)
 	return assessedAs(regress.Improvement, rep)
@@ -334,7 +334,7 @@ func (n *night) compareWithPrevious(e *entry) {
 	}
 	r.table(comparison{title: title, View: r.view(rep), cause: causeOf(rep, n.executableSince(e.ID))})
 	if rep.Findings != nil { // this range is narrower than the baseline's
-		r.suspect = &suspectRange{since: e, title: label, settings: runset.Arguments(rep.Findings[0].Command)}
+		r.suspect = &suspectRange{since: e, title: label, settings: runset.Arguments(changes.CommandOf(rep.Findings[0]))}
 	}
 }
 

@@ -75,7 +75,7 @@ func (s *sizer) resume(h *history, b *baseline) {
 	j := s.job
 	l := &lengths{cmp.Or(j.Budget, DefaultBudget), j.Tolerance.Of(regress.Throughput), map[string]int{}}
 	if b != nil && j.Budget == 0 {
-		automatic := func(r *reports.Result) bool { return r.Settings().ExtendsRequests }
+		automatic := func(r *reports.Result) bool { return r.Settings().ExtendsRequests() }
 		if old := h.baseline().Lengths; old != nil {
 			l.Budget, l.Tolerance = old.Budget, old.Tolerance
 		} else if slices.ContainsFunc(b.own, automatic) {
@@ -125,7 +125,7 @@ func (s *sizer) keepPooling(baseline []*reports.Result) {
 	inBaseline := map[pooling]bool{}
 	for _, r := range baseline {
 		if run, err := store.RequestedRun(r); err == nil {
-			inBaseline[pooling{configurationKey(run), r.Settings().PoolsSeeds}] = true
+			inBaseline[pooling{configurationKey(run), r.Settings().PoolsSeeds()}] = true
 		}
 	}
 	for i, r := range s.specified {
@@ -320,6 +320,7 @@ func (s *sizer) asSpecified(results []*reports.Result) []*reports.Result {
 			continue
 		}
 		c := *r
+		c.Record = new(spec.RecordOf(&run))
 		if r.Peak != nil {
 			peak := *r.Peak
 			peak.Command = run.Command()

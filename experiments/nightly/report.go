@@ -129,7 +129,7 @@ func (r *report) nameDropped(advice string) {
 func (r *report) listRuns(prefix string, runs []*reports.Result, listed int) (lines []string) {
 	groups := byConfiguration(runs)
 	for _, group := range groups[:min(listed, len(groups))] {
-		lines = append(lines, prefix+input.Printable(r.job.command(runset.CommandFor(group).String())))
+		lines = append(lines, prefix+input.Printable(r.job.command(suggest.CommandFor(group).String())))
 	}
 	if more := len(groups) - listed; more > 0 {
 		lines = append(lines, prefix+units.Plural(more, "more configuration"))

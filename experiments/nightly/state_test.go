@@ -241,3 +241,12 @@ func TestFalseAlarmsOfLongHistories(t *testing.T) {
 		}
 	}
 }
+
+func TestKeyOmitsOnlyTheSeed(t *testing.T) {
+	const start = `simulate run --cpu-op 20µs --invariant 'select '\''a'\'' --seed 1'`
+	for _, seed := range []string{"", " --seed 12"} {
+		if got, want := keyOf(&reports.Result{Command: start + seed + " --check=false"}), start+" --check=false"; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/render/suggest"
 	"interleave/reports/result"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
@@ -52,7 +53,7 @@ func MeasuredTable(results []*result.Result) string {
 		if measured.Verdict.Failed() {
 			continue
 		}
-		row := []string{predicted.Protocol(), strconv.Itoa(predicted.Settings().Clients), predicted.Settings().Seed.String()}
+		row := []string{predicted.Protocol(), strconv.Itoa(predicted.Settings().Clients), predicted.Setting("seed")}
 		for _, name := range metrics {
 			cell := ""
 			if value, defined := measured.Measure(metric.All, name); defined {
@@ -60,7 +61,7 @@ func MeasuredTable(results []*result.Result) string {
 			}
 			row = append(row, cell)
 		}
-		rows = append(rows, append(row, runset.CommandWithRule(predicted)))
+		rows = append(rows, append(row, suggest.CommandWithRule(predicted)))
 	}
 	var text strings.Builder
 	_ = csv.NewWriter(&text).WriteAll(rows) // A Builder does not fail.

@@ -143,7 +143,7 @@ func (l *sampler) measure(purpose string, samples []sample) error {
 	for _, s := range samples {
 		for _, r := range l.runs.Results(l.missingRuns(s)...) {
 			if s.run.Peak {
-				r = r.AtPeak(*l.peaks[s.run.Identity()])
+				r = r.AtPeak(*l.peaks[s.run.Identity()]).AskedFor(spec.RequestOf(s.run))
 			}
 			l.results[s.series()] = append(l.results[s.series()], r)
 		}

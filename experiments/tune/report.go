@@ -15,6 +15,8 @@ import (
 	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/spec"
+	"interleave/txnproto"
 )
 
 var unitNames = map[metric.Unit]string{metric.Rate: tunereport.Rate, metric.Time: tunereport.Time, metric.Share: tunereport.Share}
@@ -61,6 +63,7 @@ func (s *tuning) report(g *goal, alpha float64) tunereport.Best {
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Defaults: map[string]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
+	b.Traits = spec.TraitsOf(txnproto.MustProtocol(s.base.Protocol))
 	b.Lost = o.Winner.Means[len(g.metrics)]
 	if s.onModel {
 		b.SearchReplication = "quorum"

@@ -14,6 +14,7 @@ import (
 // and verdicts are left unchanged, so they are still compared.
 func ignoreBuildDifferences(stored, repeated *reports.Result) {
 	stored.Spec, stored.Command, stored.Why = repeated.Spec, repeated.Command, repeated.Why
+	stored.Record = repeated.Record
 	stored.Notes, stored.NoteDetails, stored.Isolation.Note = repeated.Notes, repeated.NoteDetails, repeated.Isolation.Note
 	stored.Counters, stored.ReasonHelp = repeated.Counters, repeated.ReasonHelp
 	if stored.Peak != nil && repeated.Peak != nil {

@@ -241,7 +241,7 @@ func (e *experiment) compareRepetition(name string, stored, repeated *reports.Re
 
 // comparable returns a copy of a stored result of this release that must equal its repetition.
 func (e *experiment) comparable(stored, repeated *reports.Result) *reports.Result {
-	r := new(*stored)
+	r := stored.AskedFor(repeated.Settings().Request) // The request is that of the experiment, which may be another.
 	if e.otherSource {
 		ignoreBuildDifferences(r, repeated)
 	}

@@ -13,7 +13,6 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/reportjson"
-	"interleave/reports/analysis/settings"
 )
 
 // ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.
@@ -170,12 +169,12 @@ func (d *resultDecoder) readRun() error {
 		return fmt.Errorf("%s, %w", name, err)
 	}
 	run.fromFile = true
-	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settings.NamesIn(run.Spec)) == 0 {
-		return fmt.Errorf("%s is missing its spec or digest", name)
-	}
 	// Specs are compared as text, so it must not matter which characters their writer has escaped.
 	if respelled := rewriteStrings(run.Spec, func(s string) string { return s }); respelled != nil {
 		run.Spec = respelled
+	}
+	if run.Digest == "" || len(run.Settings().Names()) == 0 {
+		return fmt.Errorf("%s is missing its spec or digest", name)
 	}
 	if run.Committed > 0 || run.Throughput > 0 { // Any other run supports no answer.
 		err = reportjson.CheckComplete(text, run)

@@ -28,6 +28,7 @@ var fieldHelp = map[string]string{
 	"command":              "command line that reproduces the run",
 	"version":              "Interleave version that produced the result; since version 0.2",
 	"digest":               "SHA-256 over the outcome of every request and every version written; equal digests mean the same events",
+	"record":               "which settings were given, chosen by the protocol or unused, and the traits of the protocol; since version 0.13",
 	"protocol_file":        "for a protocol in a file: the file's name and the hash of its code; since version 0.10",
 	"row":                  "with the spec key rows: the name, position and definition of the run's row; since version 0.7",
 	"conditional_settings": "with the spec key conditional: the settings and parameters that follow from the swept ones; since version 0.8",

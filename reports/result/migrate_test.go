@@ -2,6 +2,7 @@ package result
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -115,5 +116,16 @@ func TestStoredFlagsBecomeEvidenceAndAreWrittenBack(t *testing.T) {
 		if r.Outcome() != outcome.GrowingBacklog || !r.Overloaded() || r.Unsteady() != "it grows" || !r.Unstable() {
 			t.Errorf("the outcome is %v, and the flags are %+v", r.Outcome().Symptoms(), r.flags())
 		}
+	}
+}
+
+func TestRequestOfAResultWithoutARecord(t *testing.T) {
+	r := &Result{Command: `simulate run --nodes 4 --leaders by-node --check=false --invariant 'select '\''a'\'' --seed 1' --pipeline`}
+	const want = "{[machines check holds pipeline] [{machines 4} {leaders by-node} {check false} {holds select 'a' --seed 1} {pipeline }]}"
+	if got := fmt.Sprint(r.Settings().Request); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+	if !r.Settings().WasGiven("nodes") || r.Settings().WasGiven("seed") {
+		t.Error("want nodes, and not seed, to count as given")
 	}
 }

@@ -70,6 +70,6 @@ const (
 // AtPeak returns a copy of the result as that of a search for peak load.
 func (r *Result) AtPeak(p Peak) *Result {
 	c := *r
-	c.Peak, c.decoded = &p, nil
+	c.Peak = &p
 	return &c
 }

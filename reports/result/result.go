@@ -61,6 +61,8 @@ type Result struct {
 	Command string          `json:"command"`           // the command line that repeats the run
 	Version string          `json:"version,omitempty"` // the release of Interleave
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
+	// Record is nil in results before version 0.13. Read it through Settings, which derives it for those.
+	Record *settings.Record `json:"record,omitempty"`
 	// ProtocolFile is nil unless the protocol was loaded from a file.
 	ProtocolFile *ProtocolFile `json:"protocol_file,omitempty"`
 	// Row is the named row of the experiment that the run belongs to. It is nil if there is none, and in a run's own file.
@@ -421,10 +423,10 @@ type Execution struct {
 	Pipelined   bool   `json:"pipelined,omitempty"`   // true if clients sent independent operations together
 	// Unlogged is true if commits are only in the memory of their replicas, as under a leaderless protocol.
 	Unlogged bool `json:"unlogged,omitempty"`
-	// Defaults are the protocol's own defaults that are in effect.
+	// Defaults are the protocol's own defaults that are in effect. Since version 0.13, the record has them too.
 	Defaults map[string]string `json:"defaults,omitempty"`
 	// Unused is the list of the settings, among leader-sync, service-failover and batch-checks, that cannot affect the
-	// run.
+	// run. Since version 0.13, the record has the full list.
 	Unused []string `json:"unused,omitempty"`
 }
 

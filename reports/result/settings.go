@@ -9,30 +9,52 @@ import (
 
 // decodedSettings caches Result.Settings.
 type decodedSettings struct {
-	values      *settings.Values
-	spec        *byte // the start of the Spec that was decoded
-	command     string
-	peakCommand string
+	values *settings.Values
+	source settingsSource
 }
 
-// Settings returns the run's settings as typed values. It decodes them on first use, and again if the spec or the command
-// has been replaced.
+// settingsSource identifies the fields from which the settings were decoded, so that a copy of a result may replace them.
+type settingsSource struct {
+	spec    *byte // the start of Spec
+	record  *settings.Record
+	peak    *Peak
+	command string
+}
+
+// Settings returns what ran: the typed settings, and the record. It decodes them on first use.
 func (r *Result) Settings() *settings.Values {
-	stored := settings.Stored{Spec: r.Spec, Command: r.Command, Fixed: r.FixedSettings, Measured: r.Measured != nil, Alignment: r.alignment}
-	stored.ClientsUsed = r.ClientsUsed
-	if r.Execution != nil {
-		stored.Unused = r.Execution.Unused
+	source := settingsSource{record: r.Record, peak: r.Peak, command: r.Command}
+	if len(r.Spec) > 0 {
+		source.spec = &r.Spec[0]
 	}
-	if p := r.Peak; p != nil {
-		stored.PeakCommand, stored.AtPeak, stored.PeakClients, stored.SubjectTo = p.Command, true, p.Clients, p.SubjectTo
-	}
-	if len(r.Spec) == 0 {
-		return settings.Decode(stored)
-	}
-	if d := r.decoded; d == nil || d.spec != &r.Spec[0] || d.command != stored.Command || d.peakCommand != stored.PeakCommand {
-		r.decoded = &decodedSettings{settings.Decode(stored), &r.Spec[0], stored.Command, stored.PeakCommand}
+	if r.decoded == nil || r.decoded.source != source {
+		r.decoded = &decodedSettings{r.decodeSettings(), source}
 	}
 	return r.decoded.values
+}
+
+func (r *Result) decodeSettings() *settings.Values {
+	stored := settings.Stored{
+		Spec: settings.ParseSpec(r.Spec), Fixed: r.FixedSettings,
+		Measured: r.Measured != nil, ClientsUsed: r.ClientsUsed, Alignment: r.alignment,
+	}
+	if r.Record != nil {
+		stored.Record = *r.Record
+	} else {
+		stored.Record = deriveRecord(r, &stored.Spec)
+	}
+	if p := r.Peak; p != nil {
+		stored.AtPeak, stored.PeakClients, stored.SubjectTo = true, p.Clients, p.SubjectTo
+	}
+	return settings.Decode(stored)
+}
+
+// AskedFor returns a copy of r as the result of another request for the same run.
+func (r *Result) AskedFor(request settings.Request) *Result {
+	asked, record := *r, r.Settings().Record
+	record.Request = request
+	asked.Record = &record
+	return &asked
 }
 
 // Aligned returns a copy of r whose Settings follow the alignment. Its stored fields are unchanged.
@@ -43,7 +65,8 @@ func (r *Result) Aligned(a settings.Alignment) *Result {
 }
 
 // Setting returns the value of a setting, or of an explicitly given parameter, as text. It returns "" if the run
-// has no such value. A parameter may be qualified, as in workload-param.warehouses. A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
+// has no such value, or does not use it. A parameter may be qualified, as in workload-param.warehouses.
+// A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
 // If a search chose the load, clients is PeakLoad, so that peaks are compared with each other whatever their loads.
 func (r *Result) Setting(name string) string { return r.Settings().Text(name) }
 
@@ -61,6 +84,18 @@ func (r *Result) ExactSetting(name string) string {
 		return "true"
 	}
 	return r.Settings().ExactText(name)
+}
+
+// SameSetting reports whether two runs agree on a setting. A run that does not use it agrees with its default, so that
+// only the setting which makes it unused counts as a difference.
+func SameSetting(a, b *Result, name string) bool {
+	valueIn := func(r *Result) string {
+		if r.Settings().Ignores(name) {
+			return settingtable.Default(name)
+		}
+		return r.Setting(name)
+	}
+	return a.Setting(name) == b.Setting(name) || valueIn(a) == valueIn(b)
 }
 
 // SettingNames returns the names of the settings that any of the results has, in order.

@@ -138,7 +138,7 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 		n := clientsOf(r)
 		note := units.Rate(r.Throughput) + " txn/s"
 		if p.several {
-			note += ", seed " + r.Settings().Seed.String()
+			note += ", seed " + r.Setting("seed")
 		}
 		if n > maxLines {
 			note = fmt.Sprintf("%d of %d clients, ", maxLines, n) + note

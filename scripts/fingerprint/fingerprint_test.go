@@ -154,6 +154,7 @@ func fingerprint(t *testing.T, r *result.Result) string {
 		t.Fatal(err)
 	}
 	delete(fields, "spec")
+	delete(fields, "record")
 	delete(fields, "note_details")
 	h := sha256.New()
 	fmt.Fprintln(h, r.Verdict, r.ValueDigest)

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/protofile"
 	"interleave/internal/base/userbug"
 	"interleave/reports"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/render/suggest"
 	"interleave/reports/result"
 	"interleave/reports/timeline"
@@ -37,11 +38,14 @@ type Job struct {
 	Limit time.Duration `json:"limit,omitempty"`
 	// Peak is attached to the result. The pool sets it once it has found the load of a run that asks for its peak.
 	Peak *result.Peak `json:"peak,omitempty"`
+	// Request, if it is set, becomes that of the result. Spec alone would lose it: its JSON does not say which settings
+	// were given, and a search for the peak replaces it by the run at one load.
+	Request *settings.Request `json:"request,omitempty"`
 }
 
 // NewJob returns the job of r, with the files that r names.
 func NewJob(r spec.Run) Job {
-	return Job{Spec: r, DataDir: r.DataDir, History: r.History, Part: atomicfile.OwnPart}
+	return Job{Spec: r, Request: new(spec.RequestOf(&r)), DataDir: r.DataDir, History: r.History, Part: atomicfile.OwnPart}
 }
 
 // NewJobs returns the job of each run.
@@ -157,6 +161,9 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 	}
 	if j.Peak != nil {
 		r = r.AtPeak(*j.Peak)
+	}
+	if j.Request != nil {
+		r = r.AskedFor(*j.Request)
 	}
 	if j.Kept != "" {
 		if r.ProtocolFile != nil {

@@ -186,7 +186,8 @@ func firstDifference(a, b *reports.Result) (string, error) {
 
 // comparableFields returns the JSON fields of r without those that say what executed it.
 func comparableFields(r reports.Result) (fields map[string]json.RawMessage, err error) {
-	r.Spec, r.Command, r.RaftModel, r.Wall = nil, "", false, nil
+	r.Spec, r.Record, r.Command = nil, nil, ""
+	r.RaftModel, r.Wall = false, nil
 	r.Checks = slices.DeleteFunc(slices.Clone(r.Checks), func(c result.Check) bool { return c.Name == result.ReplicasCheck })
 	text, err := json.Marshal(&r)
 	if err == nil {

@@ -17,15 +17,20 @@ func (r *Run) Command() string { return r.CommandStating("simulate run") }
 // CommandStating is Command for another program, such as simulate verify. If that has other defaults for some settings,
 // it states those even if they have the defaults of a run.
 func (r *Run) CommandStating(program string, settings ...string) string {
-	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
+	return commandLineOf(r, settings...).text(program, names.Shown)
+}
+
+// commandLineOf returns the flags that repeat r, followed by those of the further settings that they lack.
+func commandLineOf(r *Run, further ...string) *commandLine {
+	c := &commandLine{run: r, defaultOf: (*Field).defaultIn}
 	c.writeSettings()
 	c.writeLength()
-	for _, name := range settings {
+	for _, name := range further {
 		if !slices.ContainsFunc(c.flags, func(f commandFlag) bool { return f.name == name }) {
 			c.writeFlag(name, r.Get(name))
 		}
 	}
-	return c.text(program, names.Shown)
+	return c
 }
 
 // CommandFor returns a command whose sweep includes the runs on several seeds, such as 1..5. The runs

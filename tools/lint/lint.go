@@ -49,6 +49,7 @@ func Rules() []Rule {
 		{"render-ranking", "a renderer does not test again whether two values differ", checkRenderRanking},
 		{"severity", "only package finding decides how much a finding matters", checkSeverities},
 		{"analysis-prose", "the analysis formats numbers only for errors and the values of settings", checkAnalysisProse},
+		{"run-record", "a report neither looks up a protocol nor parses a command", checkRecord},
 		{"execution-mode", "the engine asks package execmode how transactions execute", checkExecMode},
 		{"mode-choice", "the clients and the nodes choose their mode and their routing once", checkModeChoice},
 		{"comment-names", "the fields and methods that the engine's comments name exist", checkCommentNames},

@@ -182,6 +182,7 @@ func (s *study) measureTogether(ctx context.Context, wave []*pair) error {
 	for i, p := range wave {
 		r := results[i]
 		r.Spec, r.FixedSettings, r.Command, r.Version = p.predicted.Spec, p.predicted.FixedSettings, s.command(p), sim.Version
+		r.Record = p.predicted.Record
 		r.Measured = &result.Measurement{System: s.server, DelayNS: int64(p.delay), CPUUtilization: utilization}
 		p.measured = r
 	}

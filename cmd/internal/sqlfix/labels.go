@@ -17,7 +17,7 @@ import (
 // text would be the heading. Other results are returned unchanged.
 func LabelScripts(results []*reports.Result) ([]*reports.Result, error) {
 	versions := map[string][]*reports.Result{} // keyed by file names, with one result per protocol and SQL text
-	files := func(r *reports.Result) string { return r.Settings().SQL + "\n" + r.Settings().Schema }
+	files := func(r *reports.Result) string { return r.Setting("sql") + "\n" + r.Setting("schema") }
 	several := false
 	for _, r := range results {
 		known := versions[files(r)]
@@ -46,7 +46,7 @@ func LabelScripts(results []*reports.Result) ([]*reports.Result, error) {
 	return labelled, nil
 }
 
-func sqlText(r *reports.Result) string { return r.Settings().SQLFiles }
+func sqlText(r *reports.Result) string { return r.Setting("sql-files") }
 
 // versionNames maps each SQL text to a suffix for the protocol's name. The text that has the most other texts
 // among its fixes is taken to be the original, and gets no suffix. Its fixes get their labels, and unrelated

@@ -54,7 +54,7 @@ func isProtocolDefault(setting string, runs []spec.Run, results []*result.Result
 			return false
 		}
 		values[r.Protocol] = r.Get(setting)
-		own = own || results[i].Execution != nil && results[i].Execution.Defaults[setting] != ""
+		own = own || results[i].Settings().Chosen[setting] != ""
 	}
 	return own
 }

@@ -110,7 +110,7 @@ func (l *timelineLinks) narrow(runs []*spec.Run, seeded *reports.Result) []webli
 		}
 		switch {
 		case name == "seed":
-			fields = with(fields, name, seeded.Settings().Seed.String())
+			fields = with(fields, name, seeded.Setting("seed"))
 		case len(values) <= 1:
 			fields = with(fields, name, strings.Split(strings.Join(values, ""), "\n")...) // A parameter has a line of its own.
 		}

@@ -139,7 +139,7 @@ func execute(ctx context.Context, p executeParams, _ webapi.Progress) (*executio
 	if err := json.Unmarshal([]byte(p.Job), &job); err != nil {
 		return nil, err
 	}
-	job = pool.Job{Spec: job.Spec, Mode: job.Mode, Peak: job.Peak} // The other fields name the command line's files.
+	job = pool.Job{Spec: job.Spec, Mode: job.Mode, Peak: job.Peak, Request: job.Request} // The other fields name the command line's files.
 	result, err := pool.Engine(sim.Run).Execute(ctx, job, func(_, _ int64) {})
 	if err != nil {
 		return nil, err

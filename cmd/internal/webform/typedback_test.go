@@ -22,6 +22,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/testutil/suite"
 	"interleave/reports/analysis/dimension"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/render/label"
 	"interleave/reports/render/prose"
 	"interleave/sim/spec"
@@ -94,7 +95,11 @@ func (s subject) printed(value string) []string {
 	if s.param != "" {
 		d.Within = s.setting
 	}
-	v, row := d.ValueFor(s.protocol, value), settingtable.Named(s.name())
+	var traits settings.Traits
+	if p, ok := txnproto.ProtocolNamed(s.protocol); ok {
+		traits = spec.TraitsOf(p)
+	}
+	v, row := d.ValueFor(traits, value), settingtable.Named(s.name())
 	forms := []string{v.Label(), label.Value(v), webtext.SweptValue(d, value)}
 	if v.Unlimited() {
 		forms = append(forms, "unlimited", "∞")

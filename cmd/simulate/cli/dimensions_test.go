@@ -33,7 +33,7 @@ func linear(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, erro
 	}
 	out := fake.WithMetrics(r.Protocol, `"ops":1`, 1, [4]float64{throughput, 0.1, 5e6, 0}, 0.01)
 	out.Spec, out.Command, out.Version, out.Digest = planned[0].Spec, r.Command(), sim.Version, "d"
-	out.Execution, out.Latency.MeanNS = planned[0].Execution, 1e6
+	out.Record, out.Latency.MeanNS = planned[0].Record, 1e6
 	return out, nil
 }
 

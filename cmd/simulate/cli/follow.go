@@ -165,7 +165,7 @@ func showRequest(ctx context.Context, sw *sweep, request requestFlag) error {
 		return badf("follow: request %d did not start in this run: want a number from 1 to %d", number, life.Newest())
 	}
 	if worst != nil && worst.Peak != nil {
-		result = result.AtPeak(*worst.Peak)
+		result = result.AtPeak(*worst.Peak).AskedFor(worst.Settings().Request)
 	}
 	title := runtext.NameAmong(candidates, result)
 	if sw.svg != "" {

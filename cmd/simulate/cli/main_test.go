@@ -85,6 +85,7 @@ func brief(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, err
 	res, err := sim.Run(ctx, short, o)
 	if res != nil {
 		res.Spec, res.Command = fakeResult(r, res.Verdict).Spec, r.Command()
+		res.Record = new(spec.RecordOf(&r))
 	}
 	return res, err
 }

@@ -49,6 +49,7 @@ func storedMeasurementOf(t *testing.T, twoRuns string, finished int, fsync strin
 	for i, predicted := range predictions[:finished] {
 		measured := *predicted
 		measured.Measured, measured.Throughput = &result.Measurement{System: "servers"}, 50
+		measured.Record = nil // It follows from the command.
 		measured.Command, measured.Digest = m.Commands[i], "m"+predicted.Digest
 		measured.Notes, measured.NoteDetails = nil, nil
 		measured.AddNotes(finding.Note(finding.OtherPrograms, note.Args{}))

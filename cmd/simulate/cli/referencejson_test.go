@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/reports/analysis/settings"
 	"interleave/reports/finding"
 	"interleave/reports/render/export"
 	"interleave/reports/result"
@@ -98,10 +99,10 @@ func (o jsonObjects) write(w io.Writer, typ reflect.Type, heading, prefix string
 	fmt.Fprint(w, nested.String())
 }
 
-// ownFields returns the fields of a struct, and in place of each unexported struct that it embeds, the fields of that one.
+// ownFields returns the fields of a struct, and in place of each embedded struct without a section, the fields of that one.
 func ownFields(typ reflect.Type) (all []reflect.StructField) {
 	for f := range typ.Fields() {
-		if f.Anonymous && !f.IsExported() {
+		if f.Anonymous && (!f.IsExported() || f.Type == reflect.TypeFor[settings.Request]()) {
 			all = append(all, ownFields(f.Type)...)
 		} else {
 			all = append(all, f)
@@ -128,6 +129,9 @@ func (s source) fieldComments(typ reflect.Type) map[string]declaration {
 			fields[name] = declaration{owner: typ.Name(), name: name, comment: f.Help}
 		}
 		return fields
+	}
+	if typ == reflect.TypeFor[settings.Record]() {
+		fields = s.fieldComments(reflect.TypeFor[settings.Request]())
 	}
 	for _, d := range s.ofType(filesOf(typ), typ.Name()) {
 		fields[d.name] = d

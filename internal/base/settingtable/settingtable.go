@@ -6,8 +6,8 @@
 //
 //  1. Add a row to Rows in table.go. Choose a default that keeps the current behaviour, and set OmitDefault, so that
 //     the results of existing commands do not change.
-//  2. Add a field to Run in sim/spec/run.go, and bind it in sim/spec/table.go. Give it alternatives for simulate
-//     sensitivity: usualValues, or usualOr with a typical value if the default is 0.
+//  2. Add a field to Settings in reports/analysis/settings/fields.go, and bind it in sim/spec/table.go. Give it
+//     alternatives for simulate sensitivity: usualValues, or usualOr with a typical value if the default is 0.
 //  3. Pass the field to its component in sim/assemble.go.
 //  4. Add a rule with drawnLate to sim/fuzz/fuzzer/ranges.go, so that the fuzzer's cases keep their other
 //     settings.
@@ -149,7 +149,3 @@ var OperationShares = []string{"read", "read-for-update", "update", "rmw", "inse
 
 // MixParams names the workload parameters that decide the mix of operations.
 var MixParams = append([]string{"mix", "classes"}, OperationShares...)
-
-// ListedIfUnused names the settings that result.Execution.Unused can list, in its order. The list belongs to the result
-// format: a longer one would change the results of runs that do not give the added setting.
-var ListedIfUnused = []string{"leader-sync", "service-failover", "batch-checks"}

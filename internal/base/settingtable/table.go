@@ -321,19 +321,11 @@ var Rows = []Row{
 }
 
 // Retired lists the settings that only selected a former rule or a bug. No run has them, but stored results and specs
-// may. Each default is the value that stands for the current behaviour. The requirements only name the settings that
-// decided whether a result has the setting.
+// may. Each default is the value that stands for the current behaviour.
 var Retired = []Row{
-	{Name: "hot-set", Default: "shared", OmitDefault: true, Requires: on("distribution"), Label: "Moving hot set"},
-	{Name: "stopping-rule", Default: "v2", OmitDefault: true, Requires: on("extend"), Label: "Stopping rule"},
-	{Name: "collapse-guard", Default: "auto", OmitDefault: true, Requires: on("rate", "extend", "run-length", "stopping-rule"), Label: "Test for a late collapse"},
-}
-
-func on(settings ...string) (requirements []*Requirement) {
-	for _, name := range settings {
-		requirements = append(requirements, &Requirement{Setting: name})
-	}
-	return requirements
+	{Name: "hot-set", Default: "shared", OmitDefault: true, Label: "Moving hot set"},
+	{Name: "stopping-rule", Default: "v2", OmitDefault: true, Label: "Stopping rule"},
+	{Name: "collapse-guard", Default: "auto", OmitDefault: true, Label: "Test for a late collapse"},
 }
 
 // otherNames has the labels of what is shown like a setting, but is not one.

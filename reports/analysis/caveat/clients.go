@@ -23,7 +23,7 @@ func (s Side) clientLimit() finding.Caveats {
 		rate = max(rate, first.Phases[i].Rate)
 	}
 	heldUp := func(r *result.Result) bool { return r.Faulted() || runset.Bottlenecked(r) }
-	if rate == 0 || first.Settings().AddsClients || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
+	if rate == 0 || first.Settings().AddClients || 0 < mpl && mpl < clients || slices.ContainsFunc(s.Runs, heldUp) {
 		return nil
 	}
 	groups := []string{""}

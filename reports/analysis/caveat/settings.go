@@ -10,8 +10,6 @@ import (
 	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/note"
-	"interleave/txnproto"
-	"interleave/txnproto/engine/execmode"
 )
 
 // sharable lists the settings that a protocol may choose itself. Its rivals get its log by default, so log-writes and
@@ -54,10 +52,10 @@ func OfLead(leader Side, behind, all []Side) finding.Caveats {
 func (s Side) gainsBy(setting string, rival Side) bool {
 	switch setting {
 	case "logic":
-		return s.Runs[0].Settings().StoredProcedures && !(s.fixes(setting) && rival.fixes(setting))
+		return s.Runs[0].Settings().StoredProcedures() && !(s.fixes(setting) && rival.fixes(setting))
 	case "write-path", "pipeline": // A stored procedure has no round trips for them to save.
 		saves := s.valueOf(setting) != settingtable.Default(setting)
-		return saves && !rival.fixes(setting) && !rival.Runs[0].Settings().StoredProcedures
+		return saves && !rival.fixes(setting) && !rival.Runs[0].Settings().StoredProcedures()
 	default:
 		return true
 	}
@@ -105,7 +103,7 @@ func equalizing(leader Side, all []Side) (advice note.Changes) {
 			advice = advice.Set(setting, model.valueOf(setting))
 		}
 		if setting == "logic" {
-			becomesInteractive = unequal && !model.Runs[0].Settings().StoredProcedures && slices.ContainsFunc(all, Side.needsNoCommit)
+			becomesInteractive = unequal && !model.Runs[0].Settings().StoredProcedures() && slices.ContainsFunc(all, Side.needsNoCommit)
 		}
 	}
 	return advice
@@ -122,8 +120,7 @@ func (s Side) dictates(setting string, leader Side, all []Side) bool {
 	case setting == "logic": // no rival can copy the lack of a commit protocol, which an interactive leader has too
 		return s.fixes(setting) || leader.needsNoCommit() && s.lacks(setting, leader, all)
 	case setting == "commit": // a protocol that exposes uncommitted writes refuses some commit protocols
-		p, known := txnproto.ProtocolNamed(s.Runs[0].Protocol())
-		return known && execmode.ReleasesEarly(p)
+		return s.Runs[0].Settings().Traits.ReleasesEarly
 	default:
 		return false
 	}
@@ -133,9 +130,8 @@ func (s Side) chose(setting string) bool { return runset.OwnSettings(s.Runs[0])[
 
 // fixes reports whether the design of the protocol allows only one value of a setting.
 func (s Side) fixes(setting string) bool {
-	p, known := txnproto.ProtocolNamed(s.Runs[0].Protocol())
-	return s.Runs[0].FixedSettings[setting] != "" || setting == "logic" && known && p.Leaderless ||
-		setting == "write-path" && known && execmode.WhyUnbuffered(p) != ""
+	r := s.Runs[0]
+	return r.FixedSettings[setting] != "" || setting == "logic" && r.Unlogged() || setting == "write-path" && r.Settings().Traits.Unbuffered
 }
 
 func (s Side) sameProtocol(o Side) bool {
@@ -158,16 +154,13 @@ func (s Side) lacks(setting string, model Side, all []Side) bool {
 // valueOf returns the value of a setting that was in effect, or "" if the setting does not apply to the side.
 func (s Side) valueOf(setting string) string {
 	r := s.Runs[0]
-	p, known := txnproto.ProtocolNamed(r.Protocol())
-	switch e := runset.Execution(r); {
-	case setting == "leader-sync" && known && p.Avoids[txnproto.CostReplication] != "": // its commits do not wait for that log
+	switch {
+	case setting == "leader-sync" && r.Settings().Traits.AvoidsReplication: // its commits do not wait for that log
 		return ""
-	case setting == "log-writes" && e.Unlogged, slices.Contains(e.Unused, setting), setting == "commit" && s.needsNoCommit():
+	case setting == "commit" && s.needsNoCommit():
 		return ""
 	case setting == "commit":
-		return e.Commit
-	case setting == "write-path": // a spec omits its default
-		return cmp.Or(r.FixedSettings[setting], r.Setting(setting), settingtable.Default(setting))
+		return runset.Execution(r).Commit
 	default:
 		return cmp.Or(r.FixedSettings[setting], r.Setting(setting))
 	}

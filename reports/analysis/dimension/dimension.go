@@ -14,8 +14,8 @@ import (
 	"interleave/internal/base/names"
 	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/result"
-	"interleave/txnproto"
 )
 
 // Dimension is something that a sweep can vary. The zero value is none.
@@ -65,22 +65,16 @@ func (d Dimension) ValueIn(r *result.Result) Value {
 		keys := runset.DistributionOf(r)
 		return Value{Setting: d.Setting, Text: keys.String(), Keys: keys}
 	case d.Within == ProtocolParam && !strings.Contains(d.Setting, "."): // a policy's parameter keeps its full name
-		return d.ValueFor(r.Protocol(), r.Setting(d.Within+"."+r.Protocol()+"."+d.Setting))
+		return d.ValueFor(r.Settings().Traits, r.Setting(d.Within+"."+r.Protocol()+"."+d.Setting))
 	default:
 		return Value{Setting: d.Setting, Within: d.Within, Text: r.Setting(d.Key())}
 	}
 }
 
-// ValueFor returns the value that a text has under a protocol. REQUIRES: d is not Keys.
-func (d Dimension) ValueFor(protocol, text string) Value {
+// ValueFor returns the value that a text has under a protocol with the given traits. REQUIRES: d is not Keys.
+func (d Dimension) ValueFor(protocol settings.Traits, text string) Value {
 	isZero := text == "0" || text == "0s"
-	return Value{Setting: d.Setting, Within: d.Within, Text: text, noLimit: isZero && d.unlimitedAtZero(protocol)}
-}
-
-// unlimitedAtZero reports whether d is a parameter of the protocol for which 0 means unlimited.
-func (d Dimension) unlimitedAtZero(protocol string) bool {
-	p, known := txnproto.ProtocolNamed(protocol)
-	return known && slices.ContainsFunc(p.Params, func(param txnproto.Param) bool { return param.Name == d.Setting && param.UnlimitedAtZero })
+	return Value{Setting: d.Setting, Within: d.Within, Text: text, noLimit: isZero && slices.Contains(protocol.UnlimitedAtZero, d.Setting)}
 }
 
 // Text returns the text of a run's value.

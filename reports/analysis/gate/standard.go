@@ -1,6 +1,8 @@
 package gate
 
 import (
+	"slices"
+
 	"interleave/reports/analysis/metric"
 	"interleave/reports/result"
 )
@@ -10,9 +12,12 @@ func MarkResponses(r *result.Result) {
 	if r.Standard == nil {
 		return
 	}
-	for i, x := range r.Standard.Responses {
-		r.Standard.Responses[i].OK = JudgeResponse(x, r) == Met
+	marked := *r.Standard // Copies of the result may share the original.
+	marked.Responses = slices.Clone(marked.Responses)
+	for i, x := range marked.Responses {
+		marked.Responses[i].OK = JudgeResponse(x, r) == Met
 	}
+	r.Standard = &marked
 }
 
 // JudgeResponse tests a run against a benchmark's limit on the p90 latency of a class. Unlike a user's bound, it is met by a

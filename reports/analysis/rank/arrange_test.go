@@ -92,9 +92,9 @@ func TestOwnDefaultsDoNotDivideARanking(t *testing.T) {
 			[]string{"a"},
 		},
 		"swept ordering zone": {
-			[]*result.Result{fake.Executed("a", 100, result.Execution{}), fake.Executed("a", 200, result.Execution{}, "ordering-zone", "london")},
+			[]*result.Result{fake.Executed("slog", 100, result.Execution{}, "full-replication", "sync"), fake.Executed("slog", 200, result.Execution{}, "full-replication", "sync", "ordering-zone", "london")},
 			[]string{"ordering-zone"},
-			[]string{"a"},
+			[]string{"slog"},
 		},
 		"ordering zone that one protocol lacks": {
 			[]*result.Result{fake.Executed("a", 100, result.Execution{}), fake.Executed("b", 200, result.Execution{}, "ordering-zone", "london")},

@@ -4,18 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/dimension"
 )
 
 // A baseline is a run that a swept setting does not affect, such as 2pl in a sweep of spanner's clock-skew, or
 // etcd in a sweep of shards. It is simulated once, and compared with the other runs at every value of the
 // setting.
-
-// IsConditional reports whether a result can lack a setting because its protocol and parts do not use it.
-func IsConditional(setting string) bool {
-	return settingtable.Named(setting).DependsOnProtocol() || slices.Contains(settingtable.ListedIfUnused, setting)
-}
 
 // shareBaselines copies each baseline into every configuration in which it would have the same result. It
 // removes the baseline from its original configuration, in which the unused setting has an empty value.
@@ -56,7 +50,7 @@ func (c *Comparison) shareBaselines() {
 func (c *Comparison) represents(v *Variant, from, to *Configuration) bool {
 	for i, setting := range c.Swept {
 		value := from.Values[i]
-		unused := value.Text == "" && (v.Runs[0].FixedSettings[setting] != "" || IsConditional(setting) || value.Within == dimension.ProtocolParam)
+		unused := value.Text == "" && (v.Runs[0].FixedSettings[setting] != "" || v.Runs[0].Settings().Ignores(setting) || value.Within == dimension.ProtocolParam)
 		if from.Values[i] != to.Values[i] && !unused {
 			return false
 		}

@@ -88,9 +88,9 @@ func samePath(x, y *result.Result) bool {
 	// The steps depend on the parts, and on the settings that a protocol may choose. The commit protocol is compared
 	// below, since its default stands for different ones.
 	changesPath := func(row settingtable.Row) bool {
-		return (row.Defaultable || parts.Is(row.Name) && row.Name != "commit") && x.Setting(row.Name) != y.Setting(row.Name)
+		return (row.Defaultable || parts.Is(row.Name) && row.Name != "commit") && !result.SameSetting(x, y, row.Name)
 	}
-	return !runset.IsSystem(x) && !runset.IsSystem(y) && (x.Measured == nil) == (y.Measured == nil) &&
+	return !runset.IsSystem(x) && !runset.IsSystem(y) && (x.Measured == nil) == (y.Measured == nil) && e.Unlogged == f.Unlogged &&
 		!slices.ContainsFunc(settingtable.Rows, changesPath) &&
 		cmp.Or(e.Commit, x.Settings().Commit) == cmp.Or(f.Commit, y.Settings().Commit) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }

@@ -302,7 +302,7 @@ func (rep *Report) conclude(run *ChangedConfiguration) {
 		f := newFinding(kind, run.New...)
 		pairs := changes[0].pairs
 		was, is := sides(pairs)
-		f.Changes, f.Command = changes, runset.CommandFor(is).String()
+		f.Changes, f.Compared = changes, is
 		f.Cause = new(Cause)
 		if !pairs[0].loadMoved() {
 			f.Cause = causeOf(was, is)

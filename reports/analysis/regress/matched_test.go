@@ -3,6 +3,7 @@ package regress
 import (
 	"testing"
 
+	"interleave/reports/render/suggest"
 	"interleave/reports/result"
 )
 
@@ -51,7 +52,7 @@ func TestLatencyIsComparedAtTheSharedLoad(t *testing.T) {
 	}
 	rep = CompareMatched([]Match{m}, Uniform(0.05))
 	expect(t, "a longer tail", outcomes(rep), map[string]Assessment{"p99 latency": Regression})
-	expect(t, "its load", []string{rep.Changed[0].SharedLoad(), rep.Findings[0].Command}, []string{"8", "simulate run --clients 8 --seed 1..5"})
+	expect(t, "its load", []string{rep.Changed[0].SharedLoad(), suggest.CommandFor(rep.Findings[0].Compared).String()}, []string{"8", "simulate run --clients 8 --seed 1..5"})
 }
 
 func TestFailedSearchIsOneFinding(t *testing.T) {
@@ -63,6 +64,6 @@ func TestFailedSearchIsOneFinding(t *testing.T) {
 		CompareMatched([]Match{{Old: []Reference{{Sample: sample(peakAt(8))}}, New: failed}}, Uniform(0.05)),
 		compared(t, fiveSeeds(peakAt(8)), failed.Runs),
 	} {
-		expect(t, "findings", []any{kinds(rep.Findings), rep.Findings[0].Command, len(rep.Settings), rep.Regressions()}, []any{[]FindingKind{NewlyFailed}, "the probe", 0, 0})
+		expect(t, "findings", []any{kinds(rep.Findings), rep.Findings[0].Runs[0].Command, len(rep.Settings), rep.Regressions()}, []any{[]FindingKind{NewlyFailed}, "the probe", 0, 0})
 	}
 }

@@ -34,7 +34,7 @@ func nearest(settings []string, candidates [][]*result.Result, r *result.Result)
 		distance := 0
 		for _, n := range settings {
 			switch {
-			case n == "seed", runs[0].Setting(n) == r.Setting(n), pair{runs[0], r}.followsPeak(n):
+			case n == "seed", result.SameSetting(runs[0], r, n), pair{runs[0], r}.followsPeak(n):
 			case IsLength(n): // the length of a run only breaks ties
 				distance++
 			default:

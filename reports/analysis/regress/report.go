@@ -90,7 +90,8 @@ type Finding struct {
 	Copies    [2]int           // the old and the new number of replicas, for FewerCopies
 	Anomalies []string         // their names, for NewAnomaly
 	Reason    gate.Reason      // set for Untestable
-	Command   string           // the command that repeats the runs
+	Compared  []*result.Result // with Changes, the new runs that show them, which are at the old load if a peak has moved
+	Command   string           // the command that was timed, for SlowerProgram
 }
 
 // Weakens reports whether the finding is the loss of a guarantee.
@@ -99,10 +100,7 @@ func (f Finding) Weakens() bool {
 }
 
 func newFinding(kind FindingKind, runs ...*result.Result) Finding {
-	if kind == NewlyFailed { // the run fails without the search that chose its load
-		return Finding{Kind: kind, Runs: runs, Command: runs[0].Command}
-	}
-	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs).String()}
+	return Finding{Kind: kind, Runs: runs}
 }
 
 // ChangedConfiguration is a configuration in which the run of at least one seed has changed.

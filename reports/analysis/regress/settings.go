@@ -57,7 +57,7 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 		for _, p := range g.pairs[:len(new)] { // further pairs are crossed, and differ only in their seeds
 			compared = append(compared, p.new)
 			for _, n := range settings {
-				if p.old.Setting(n) == p.new.Setting(n) || p.followsPeak(n) {
+				if result.SameSetting(p.old, p.new, n) || p.followsPeak(n) {
 					continue
 				}
 				if !slices.Contains(apart, n) {
@@ -70,7 +70,7 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 					}
 					if n == "protocol" {
 						rep.Naming.Protocol = &change
-					} else if n == "logic" || slices.Contains(settingtable.ListedIfUnused, n) {
+					} else if n == "logic" || settingtable.Named(n).DependsOnProtocol() {
 						affected[at] = append(affected[at], p.new)
 					}
 				}

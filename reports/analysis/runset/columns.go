@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -32,6 +33,11 @@ func (s *Set) CSVColumns() (leading, appended []string) {
 			leading = append(leading, name)
 		}
 	}
+	for _, name := range s.names {
+		if s.changedWhereUsed(name) {
+			appended = append(appended, name)
+		}
+	}
 	position := func(name string) int {
 		if i := slices.Index(appendedColumns, name); i >= 0 {
 			return i
@@ -42,10 +48,21 @@ func (s *Set) CSVColumns() (leading, appended []string) {
 	return leading, appended
 }
 
+// changedWhereUsed reports whether some runs ignore a setting, and the others share a value other than its default. Such
+// a setting tells no runs apart, but released versions have a column for it.
+func (s *Set) changedWhereUsed(setting string) bool {
+	row := settingtable.Named(setting)
+	hadColumn := row.OmitDefault && !slices.Contains([]string{"leader-sync", "service-failover", "batch-checks", "subject-to"}, setting)
+	value, one := s.Shared(setting)
+	return hadColumn && one && value != row.Default &&
+		slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Ignores(setting) })
+}
+
 // differsByDefault reports whether a column is a setting that the user did not sweep, and that is not in
 // derivedColumns.
 func (s *Set) differsByDefault(column string) bool {
-	if s.variesOnlyByProtocol(column) || s.IsConditional(column) {
+	// The column of clock-skew precedes the seed even if only the protocols choose its values.
+	if s.variesOnlyByProtocol(column) && column != "clock-skew" || s.IsConditional(column) {
 		return true
 	}
 	if column == "protocol" || column == "seed" || slices.Contains(derivedColumns, column) {
@@ -53,6 +70,6 @@ func (s *Set) differsByDefault(column string) bool {
 	}
 	return !slices.ContainsFunc(s.Results, func(r *result.Result) bool {
 		isParam := slices.Contains(r.Params("param"), column) || slices.Contains(r.Params("workload-param"), column)
-		return isParam || r.Command == "" || r.Settings().WasGiven(column)
+		return isParam || isExplicit(r, column)
 	})
 }

@@ -3,26 +3,8 @@ package runset
 import (
 	"strings"
 
-	"interleave/internal/base/shell"
 	"interleave/reports/result"
 )
-
-// CommandFor returns the command that repeats runs that differ only in their seeds, with any search for their load.
-func CommandFor(runs []*result.Result) shell.Command {
-	command := runs[0].Settings().Command
-	if len(runs) == 1 {
-		return command
-	}
-	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
-		command = command.With("run-length", "single") // the default with this many seeds is pooled
-	}
-	return command.With("seed", Seeds(runs, ","))
-}
-
-// hasUnpooledWindow reports whether a run has an automatic window that is not pooled with those of other seeds.
-func hasUnpooledWindow(r *result.Result) bool {
-	return r.Settings().ExtendsRequests && !r.Settings().PoolsSeeds
-}
 
 // Arguments returns a command that repeats runs, without the leading "simulate run".
 func Arguments(command string) string { return strings.TrimPrefix(command, "simulate run ") }

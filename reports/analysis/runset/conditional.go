@@ -3,7 +3,6 @@ package runset
 import (
 	"slices"
 
-	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -14,14 +13,6 @@ func (s *Set) findConditional() {
 		return
 	}
 	declared, columns := slices.Clone(s.Results[0].ConditionalSettings), s.Columns()
-	for _, name := range columns { // A conditional retry policy, for example, decides whether timer-slack applies.
-		row := settingtable.Named(name)
-		required := row.RequiredSettings()
-		needsConditional := slices.ContainsFunc(required, func(other string) bool { return slices.Contains(declared, other) })
-		if needsConditional && !slices.Contains(declared, name) && !splits(name, required, s.Results) {
-			declared = append(declared, name)
-		}
-	}
 	others := slices.DeleteFunc(columns, func(name string) bool { return name == "seed" || slices.Contains(declared, name) })
 	s.Conditional = slices.DeleteFunc(declared, func(name string) bool {
 		return !splits(name, nil, s.Results) || splits(name, others, s.Results)

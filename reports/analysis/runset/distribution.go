@@ -2,6 +2,7 @@ package runset
 
 import (
 	"slices"
+	"strconv"
 
 	"interleave/internal/base/param"
 	"interleave/reports/result"
@@ -15,17 +16,17 @@ type Distribution struct {
 
 // DistributionOf returns the key distribution of a run, without what all its phases replace.
 func DistributionOf(r *result.Result) Distribution {
-	s := r.Settings()
 	everyPhaseSets := func(name string) bool {
 		return r.Phases != nil && !slices.ContainsFunc(r.Phases, func(p result.Phase) bool { return p.Settings[name] == "" })
 	}
 	if everyPhaseSets("distribution") {
 		return Distribution{}
 	}
-	if s.Theta == nil || everyPhaseSets("theta") {
-		return Distribution{Name: s.Distribution}
+	d := Distribution{Name: r.Setting("distribution")}
+	if theta, err := strconv.ParseFloat(r.Setting("theta"), 64); err == nil && !everyPhaseSets("theta") {
+		d.Theta = param.Value{Float: theta}.Format(param.Float)
 	}
-	return Distribution{s.Distribution, param.Value{Float: *s.Theta}.Format(param.Float)}
+	return d
 }
 
 // String formats the distribution for a table cell: "zipfian 0.8".

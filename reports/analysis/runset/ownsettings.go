@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/zones"
 	"interleave/reports/result"
 )
 
@@ -26,7 +25,7 @@ func IsSystem(r *result.Result) bool { return len(r.FixedSettings) > 0 }
 // OwnSettings returns the settings that the run's protocol has chosen.
 func OwnSettings(r *result.Result) map[string]string {
 	own, e := map[string]string{}, Execution(r)
-	maps.Copy(own, e.Defaults)
+	maps.Copy(own, r.Settings().Chosen)
 	maps.Copy(own, r.FixedSettings)
 	if e.Commit == result.NoCommitProtocol || e.Commit != "" && e.Commit != "two-phase" && r.Settings().Commit == settingtable.Default("commit") {
 		own["commit"] = e.Commit
@@ -37,42 +36,18 @@ func OwnSettings(r *result.Result) map[string]string {
 // StoredProcedures is the display name for the value "node" of the setting logic.
 const StoredProcedures = "stored procedures"
 
-// variesOnlyByProtocol reports whether a setting differs between the runs only because its default, or whether it has
-// an effect, depends on the protocol.
+// variesOnlyByProtocol reports whether a setting differs between the runs only because its default depends on the protocol.
 func (s *Set) variesOnlyByProtocol(setting string) bool {
-	switch row := settingtable.Named(setting); {
-	case setting == "full-replication":
+	switch setting {
+	case "full-replication": // The qualifier of a name shows it, even if a named row has set it.
 		return !splits(setting, []string{"protocol"}, s.Results)
-	case setting == "admission": // it applies only to stored procedures
-		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
-	case setting == "leaders": // as defaults, by-node and near-clients are only in the runs whose placement they can change
-		defaults := []string{zones.Any, "by-node", "near-clients"}
-		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return !slices.Contains(defaults, r.Setting(setting)) }) &&
-			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network", "client-zones"}, s.Results)
-	case setting == "followers" || setting == "loss-recovery" || setting == "retransmit-timeout": // only some networks use them
-		return s.variesOnlyWhereUnused(row)
-	case setting == "shorten" || setting == "add-clients" || setting == "stopping-rule": // only runs with certain lengths and loads use them
-		return s.variesOnlyWhereUnused(row)
-	case setting == "collapse-guard": // only pooled runs and some protocols use it
-		return !splits(setting, append(row.RequiredSettings(), "protocol"), s.Results)
-	case setting == "failure-detection": // only runs without faults use it
-		return s.variesOnlyWhereUnused(row)
-	case row.Defaultable:
-		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
-			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
-	case row.OmitDefault && row.DependsOnProtocol() && !slices.Contains(settingtable.ListedIfUnused, setting):
-		return s.variesOnlyWhereUnused(row)
+	case "leaders": // A default other than any applies only to the runs whose placement it can change.
+		given := slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().WasGiven(setting) })
+		return !given && !splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network", "client-zones"}, s.Results)
 	default:
-		return false
+		chosen := slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Chosen[setting] != "" })
+		return chosen && splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload"}, s.Results)
 	}
-}
-
-// variesOnlyWhereUnused reports whether a setting has one value in the runs that use it, and its default in the others.
-// A result does not say whether it uses the setting, so the others are recognized by the settings that it requires.
-func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
-	changed := slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Setting(row.Name) == row.Default })
-	_, one := s.With(changed).Shared(row.Name)
-	return one && !splits(row.Name, row.RequiredSettings(), s.Results)
 }
 
 // Qualifier returns the suffix for the name of a protocol that runs stored procedures, replicates asynchronously,
@@ -86,7 +61,7 @@ func (s *Set) Qualifier(r *result.Result) string {
 
 // Qualifiers returns the items of Qualifier.
 func (s *Set) Qualifiers(r *result.Result) (all []string) {
-	if s.mixesLogic && r.Settings().StoredProcedures {
+	if s.mixesLogic && r.Settings().StoredProcedures() {
 		all = append(all, StoredProcedures)
 	}
 	if s.mixesDurability && r.RegionLoss != nil {
@@ -103,11 +78,10 @@ func (s *Set) Qualifiers(r *result.Result) (all []string) {
 
 // Replicas returns the number of replicas of a shard, or 0 if the result does not say.
 func Replicas(r *result.Result) int {
-	if r.Setting("replication") == "none" {
+	if r.Settings().Replication == "none" {
 		return 1
 	}
-	replicas, _ := strconv.Atoi(r.Setting("replicas"))
-	return replicas
+	return r.Settings().Replicas
 }
 
 // findMostReplicas sets mostReplicas.

@@ -77,7 +77,7 @@ func refittedSettings(results []*result.Result) map[string]bool {
 // requestOf describes what the command of a measurement asked of a fitted setting.
 func requestOf(measured *result.Result, setting string) string {
 	isDelay := setting == "network" || setting == "fsync" // The command has the added delay, and the spec the total time.
-	for _, given := range measured.Settings().Given {
+	for _, given := range measured.Settings().Changed {
 		if given.Name == setting && isDelay {
 			return input.Printable(given.Value) + " added"
 		}

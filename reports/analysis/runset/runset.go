@@ -133,13 +133,21 @@ var defaultBackoffMax, _ = time.ParseDuration(settingtable.Default("backoff-max"
 // DerivedDefault reports whether a setting differs between the runs only because its default depends on
 // other settings, as the number of requests does on the number of clients.
 func (s *Set) DerivedDefault(name string) bool {
-	if name == "run-length" { // only an automatic window can be pooled
-		return !slices.ContainsFunc(s.Results, hasUnpooledWindow)
-	}
 	regional := slices.Contains([]string{"network", "clients", "shards", "machines", "replicas"}, name) &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Settings().Regions == "" })
 	return (slices.Contains([]string{"requests", "warmup", "extend", "backoff-max", "admission-order", "max-open"}, name) || regional) &&
-		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || r.Settings().WasGiven(name) })
+		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return isExplicit(r, name) })
+}
+
+// isExplicit reports whether a run's value of a setting is more than a default. All values are if a program has built the
+// result without saying how to repeat it.
+func isExplicit(r *result.Result, setting string) bool {
+	return r.Command == "" || r.Settings().IsExplicit(setting)
+}
+
+// HasUnpooledWindow reports whether a run has an automatic window that is not pooled with those of other seeds.
+func HasUnpooledWindow(r *result.Result) bool {
+	return r.Settings().ExtendsRequests() && !r.Settings().PoolsSeeds()
 }
 
 // HasPeak reports whether a search chose the load of any run.
@@ -156,10 +164,10 @@ func (s *Set) variesParams() bool {
 	params := map[string]string{}
 	for _, r := range s.Results {
 		p := r.Settings().ProtocolLabel
-		if old, ok := params[p]; ok && old != r.Settings().Param {
+		if old, ok := params[p]; ok && old != r.Setting("param") {
 			return true
 		}
-		params[p] = r.Settings().Param
+		params[p] = r.Setting("param")
 	}
 	return false
 }
@@ -255,10 +263,13 @@ func (s *Set) Simulated() []*result.Result {
 }
 
 // splits reports whether any two runs differ in the setting n although they agree on every setting listed in
-// apart.
+// apart. It skips the runs that do not use n, because those differ from the others in a setting that n requires.
 func splits(n string, apart []string, runs []*result.Result) bool {
 	value := map[string]string{}
 	for _, r := range runs {
+		if r.Settings().Ignores(n) {
+			continue
+		}
 		k := Key(r, apart, "")
 		if v, ok := value[k]; ok && v != r.Setting(n) {
 			return true

@@ -2,6 +2,7 @@ package runset
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,7 +49,7 @@ func (s *Set) SeedGroups() []SeedGroup {
 		}
 		places[m] = len(g.runs)
 		g.runs = append(g.runs, r)
-		g.Seeds = append(g.Seeds, m.sample.Seed.String())
+		g.Seeds = append(g.Seeds, fmt.Sprint(m.sample.Seed))
 	}
 	return groups
 }

@@ -8,24 +8,30 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/reports/analysis/settings"
 	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/note"
 )
 
 // sweep returns a run for each list of settings; semicolons separate the lists. A setting is written as "ops=4" if it
-// has a default, "--ops=4" if the user gave it, and "*logic=node" if it is the protocol's own default.
+// has a default, "--ops=4" if the user gave it, "*logic=node" if it is the protocol's own default, and "!admission" if
+// the run does not use it.
 func sweep(text string) (runs []*result.Result) {
-	for settings := range strings.SplitSeq(text, ";") {
-		r := &result.Result{Verdict: result.VerdictOK, Command: "simulate run", Execution: &result.Execution{Defaults: map[string]string{}}}
+	for list := range strings.SplitSeq(text, ";") {
+		record := &settings.Record{Chosen: map[string]string{}}
+		r := &result.Result{Verdict: result.VerdictOK, Command: "simulate run", Record: record, Execution: &result.Execution{}}
 		var fields []string
-		for setting := range strings.FieldsSeq(settings) {
-			name, value, _ := strings.Cut(strings.TrimLeft(setting, "-*"), "=")
+		for setting := range strings.FieldsSeq(list) {
+			name, value, _ := strings.Cut(strings.TrimLeft(setting, "-*!"), "=")
 			switch setting[0] {
 			case '-':
-				r.Command += " --" + name + " " + value
+				record.Given = append(record.Given, name)
 			case '*':
-				r.Execution.Defaults[name] = value
+				record.Chosen[name] = value
+			case '!':
+				record.Unused = append(record.Unused, name)
+				continue
 			}
 			if value[0] != '{' {
 				value = strconv.Quote(value)
@@ -62,25 +68,27 @@ func TestVaryingSettings(t *testing.T) {
 		{"clients=1 requests=1 warmup=1 extend=a; clients=2 requests=2 warmup=2 extend=b", "clients"},
 		{"--requests=1; requests=2", "requests"},
 		{"regions=2 shards=2 --clients=2; regions=3 shards=3 --clients=3", "regions clients"},
-		{"extend=both run-length=pooled; extend=warmup", ""},
+		{"extend=both run-length=pooled; extend=warmup !run-length", ""},
 		{"extend=both run-length=pooled; extend=requests", "run-length"},
 		// Settings that a protocol chooses or ignores.
-		{"protocol=a logic=client; protocol=b *logic=node admission=idle-cpu", ""},
+		{"protocol=a logic=client !admission; protocol=b *logic=node admission=idle-cpu", ""},
 		{"protocol=a logic=client; protocol=b *logic=node admission=idle-cpu; protocol=b *logic=node", "admission"},
 		{"protocol=a logic=client; protocol=b logic=node admission=idle-cpu", "logic admission"},
 		{"protocol=b logic=client; protocol=b *logic=node", "logic"},
 		{"workload=x logic=client; workload=y *logic=node", "workload logic"},
-		{"protocol=a; protocol=b full-replication=sync leaders=by-node ordering-zone=x", ""},
+		{"protocol=a !ordering-zone; protocol=b full-replication=sync leaders=by-node ordering-zone=x", ""},
 		{"protocol=a; protocol=a full-replication=sync leaders=by-node", "full-replication leaders"},
-		{"protocol=a; protocol=b leaders=london", "leaders"},
+		{"protocol=a; protocol=b --leaders=london", "leaders"},
+		{"protocol=a !log-writes; protocol=b --log-writes=async", ""},
+		{"protocol=a clock-skew=0s; protocol=b *clock-skew=4ms", ""},
 		{"protocol=a; protocol=a ordering-zone=x", "ordering-zone"},
 		{"protocol=a ordering-zone=y; protocol=b ordering-zone=x", "ordering-zone"},
 		{"protocol=a; protocol=b batch-checks=background", "batch-checks"},
-		{"network=a; network=b followers=any", "network"},
-		{"loss=0; loss=1 loss-recovery=timeout retransmit-timeout=1s", "loss"},
+		{"network=a !followers; network=b followers=any", "network"},
+		{"loss=0 !loss-recovery !retransmit-timeout; loss=1 loss-recovery=timeout retransmit-timeout=1s", "loss"},
 		{"loss=1; loss=1 loss-recovery=timeout", "loss-recovery"},
-		{"clients=1; clients=999 shorten=false", "clients"},
-		{"fault=crash; fault=none failure-detection=true", "fault"},
+		{"clients=1 !shorten; clients=999 shorten=false", "clients"},
+		{"fault=crash !failure-detection; fault=none failure-detection=true", "fault"},
 	} {
 		if got := strings.Join(New(sweep(c[0])).Varying, " "); got != c[1] {
 			t.Errorf("%s: %q vary, want %q", c[0], got, c[1])
@@ -110,20 +118,7 @@ func TestLoadOfAPeakIdentifiesNoRun(t *testing.T) {
 			}
 		}
 		apart := Distinguishing([]string{"keys", "requests", "ops"}, runs, sweep("keys=2"))
-		wantPrinted(t, want, Clients(runs[0]), New(runs).Columns(), apart, CommandFor(runs[:1]))
-	}
-}
-
-func TestCommands(t *testing.T) {
-	r := &result.Result{Command: "simulate run --nodes 4 --check=false --classes 'a:1;b:2' --pipeline"}
-	wantPrinted(t, "[{machines 4} {check false} {classes a:1;b:2} {pipeline }] true false", r.Settings().Given, r.Settings().WasGiven("nodes"), r.Settings().WasGiven("ops"))
-	for _, c := range [][2]string{
-		{"--seed=7 --ops=2", "--seed 7 --ops 2"},
-		{"--seed=7 --ops=2 extend=both; seed=8", "--ops 2 --seed 7,8"},
-		{"--seed=7 extend=both; seed=8; seed=9", "--run-length single --seed 7..9"},
-		{"--seed=7 extend=both run-length=pooled; seed=8; seed=9", "--seed 7..9"},
-	} {
-		wantPrinted(t, c[1], Arguments(CommandFor(sweep(c[0])).String()))
+		wantPrinted(t, want, Clients(runs[0]), New(runs).Columns(), apart, RequestedCommand(runs[0]))
 	}
 }
 
@@ -172,13 +167,4 @@ func TestAnomalousUpperBound(t *testing.T) {
 		return AnomalousUpperBound(&result.Result{Isolation: result.Isolation{Promised: promised, Anomalies: make([]result.Anomaly, anomalies)}})
 	}
 	wantPrinted(t, "true false false", with("none", 1), with("none", 0), with("read-committed", 1))
-}
-
-func TestCommandForKeepsSeedsWithinValues(t *testing.T) {
-	const command = "simulate run --invariant 'select true --seed 7'"
-	runs := []*result.Result{
-		{Spec: []byte(`{"seed":2}`), Command: command + " --seed 2 --check=false"},
-		{Spec: []byte(`{"seed":1}`), Command: command + " --check=false"},
-	}
-	wantPrinted(t, command+" --check=false --seed 1,2", CommandFor(runs))
 }

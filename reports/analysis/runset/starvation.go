@@ -109,15 +109,6 @@ func WorstClassIn(m metric.Metric, runs []*result.Result) (class string) {
 	return class
 }
 
-// CommandWithRule returns the command of a result for a table that has no version. It names the current rule of starvation,
-// because a command without one may be that of a release with the former rule.
-func CommandWithRule(r *result.Result) string {
-	if r.StarvationRule() != result.RuleOvertaken || r.Command == "" {
-		return r.Command
-	}
-	return r.Settings().RunCommand.With("starvation-rule", result.RuleOvertaken).String()
-}
-
 // UnequalThresholds returns the range of the starvation threshold of a class, if it spans over a factor of two and some
 // requests are late. For metric.All, it tries each class.
 func UnequalThresholds(class string, runs []*result.Result) (lowNS, highNS int64, found bool) {

@@ -1,26 +1,25 @@
 package settings
 
 import (
-	"encoding/json"
-	"maps"
+	"cmp"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
-	"interleave/internal/base/names"
+	"interleave/internal/base/input"
 	"interleave/internal/base/settingtable"
-	"interleave/internal/base/shell"
 	"interleave/internal/base/zones"
 	"interleave/internal/kernel/rng"
+	"interleave/txnproto/engine/client"
 )
 
-// Stored is what a result records about its settings.
+// Stored is what a result stores about its settings.
 type Stored struct {
-	Spec     json.RawMessage
-	Command  string            // the command that repeats the run
+	Spec     Spec // Decode takes it over
+	Record   Record
 	Fixed    map[string]string // the settings that the protocol fixes
-	Unused   []string          // those of settingtable.ListedIfUnused that had no effect
 	Measured bool              // the run was on real servers
 
 	ClientsUsed int // the number to which an open loop raised its clients, or 0
@@ -28,7 +27,6 @@ type Stored struct {
 	AtPeak      bool // a search chose PeakClients, under the condition SubjectTo
 	PeakClients int
 	SubjectTo   string
-	PeakCommand string // the command that repeats the search
 
 	Alignment
 }
@@ -39,159 +37,122 @@ type Alignment struct {
 	Repetition int               // the number of earlier results with the same settings and seed
 }
 
-// Decode returns the settings of a result of any release. An unknown setting or a malformed value has only its text.
+// Decode returns the values of a run. An unknown setting or a malformed value has only its text.
 func Decode(s Stored) *Values {
-	v := &Values{RunCommand: shell.ParseCommand(s.Command), text: map[string]string{}, params: map[string][]string{}, order: NamesIn(s.Spec)}
-	v.Command = v.RunCommand
-	if s.AtPeak {
-		v.Command = shell.ParseCommand(s.PeakCommand)
-	}
-	v.Configuration = v.Command.Without("seed").String()
-	for _, f := range v.Command.Flags {
-		v.Given = append(v.Given, Assignment{names.Resolve(f.Name), f.Value})
-	}
-	v.alignment = s.Alignment
-	v.readSpec(s)
-	v.parse()
+	v := &Values{Record: s.Record, spec: s.Spec, alignment: s.Alignment}
+	v.addImplied(s.Fixed)
+	v.setFields(s.Fixed)
 	v.Clients = max(v.Clients, s.ClientsUsed)
+
+	// The remaining steps replace the text that would tell apart runs which belong together, or the reverse.
+	text := v.spec.text
+	if s.Measured {
+		text["protocol"] += " measured"
+	}
+	v.ProtocolLabel = text["protocol"]
 	if s.AtPeak {
+		v.Peak, v.SubjectTo = true, s.SubjectTo
 		v.Clients = s.PeakClients
+		text["clients"] = PeakLoad
+	}
+	if s.SubjectTo != "" {
+		text["subject-to"] = s.SubjectTo
+		v.spec.order = slices.Insert(v.spec.order, slices.Index(v.spec.order, "clients")+1, "subject-to")
+	}
+	if zones.IsMatrix(v.Network) {
+		v.matrix, text["network"] = v.Network, zones.Label(v.Network)
+		if text["regions"] != "" {
+			text["regions"] = text["network"]
+		}
 	}
 	return v
 }
 
-// parse sets the typed fields. It ignores errors, so that the field of an absent setting is zero.
-func (v *Values) parse() {
-	t := v.text
-	v.ProtocolLabel, v.Param = t["protocol"], t["param"]
-	v.ClockDrift, _ = strconv.ParseFloat(t["clock-drift"], 64)
-	v.ClockCatchUp = t["clock-catch-up"] == "true"
-
-	v.Workload, v.Distribution, v.Classes = t["workload"], t["distribution"], t["classes"]
-	if theta, err := strconv.ParseFloat(t["theta"], 64); err == nil {
-		v.Theta = &theta
-	}
-	v.SQL, v.Schema, v.SQLFiles = t["sql"], t["schema"], t["sql-files"]
-
-	v.Clients, _ = strconv.Atoi(t["clients"])
-	v.AddsClients = t["add-clients"] == "true"
-	v.SubjectTo = t["subject-to"]
-	v.StoredProcedures = t["logic"] == "node"
-	v.BuffersWrites = t["write-path"] == "buffered"
-	v.Pipeline = t["pipeline"] == "true"
-	v.Think, _ = rng.ParseDist(t["think"])
-	v.Rate, _ = strconv.ParseFloat(t["rate"], 64)
-	v.PerClient, _ = strconv.Atoi(t["per-client"])
-	v.DedicatedClients = t["dedicated-clients"] == "true"
-	v.MPL, _ = strconv.Atoi(t["mpl"])
-
-	v.Retry = t["retry"]
-	v.BackoffMax, _ = time.ParseDuration(t["backoff-max"])
-	v.Replication, v.Commit, v.Regions = t["replication"], t["commit"], t["regions"]
-	v.Fault, v.Crash = t["fault"], t["crash"]
-	v.FailureDetection = t["failure-detection"] == "true"
-
-	v.Requests, _ = strconv.Atoi(t["requests"])
-	v.Duration, _ = time.ParseDuration(t["duration"])
-	v.Warmup, _ = time.ParseDuration(t["warmup"])
-	v.ExtendsRequests = t["extend"] == "both" || t["extend"] == "requests"
-	v.PoolsSeeds = t["run-length"] == "pooled"
-	seed, _ := strconv.ParseUint(t["seed"], 10, 64)
-	v.Seed = Seed(seed)
-	v.StarvationAfter, _ = time.ParseDuration(t["starvation-after"])
-	v.StarvationAttempts, _ = strconv.Atoi(t["starvation-attempts"])
-}
-
-// readSpec sets the text of each setting and parameter, including those that the spec implies.
-func (v *Values) readSpec(s Stored) {
-	var raw map[string]json.RawMessage
-	if json.Unmarshal(s.Spec, &raw) != nil {
-		return
-	}
-	for _, row := range settingtable.Stored {
-		if row.ImpliesDefault() && s.Fixed[row.Name] == "" {
-			v.text[row.Name] = row.Default
-		} else if row.IfAbsent != "" {
-			v.text[row.Name] = row.IfAbsent
-		}
-	}
-	for _, name := range s.Unused {
-		delete(v.text, name)
-	}
-	// If a protocol and a workload have a parameter of the same name, the workload's is read last, and wins.
-	for _, k := range slices.Sorted(maps.Keys(raw)) {
-		value := raw[k]
-		v.text[k] = settingText(value)
-		params, ok := paramsIn(value)
-		if !ok {
+// addImplied adds the text of the settings that the run uses, and that its spec leaves out.
+func (v *Values) addImplied(fixed map[string]string) {
+	for i := range settingtable.Stored {
+		row := &settingtable.Stored[i]
+		if _, stated := v.spec.text[row.Name]; stated || fixed[row.Name] != "" {
 			continue
 		}
-		v.params[k] = slices.Sorted(maps.Keys(params))
-		for p, value := range params { // order: each iteration sets a different map key
-			v.text[k+"."+p] = settingText(value)
-			if _, taken := raw[p]; !taken {
-				v.text[p] = settingText(value)
-			}
-		}
-	}
-	v.Protocol = v.text["protocol"]
-	if s.Measured {
-		v.text["protocol"] += " measured"
-	}
-	if s.AtPeak {
-		v.text["clients"] = PeakLoad
-		if s.SubjectTo != "" {
-			v.text["subject-to"] = s.SubjectTo
-			v.order = slices.Insert(v.order, slices.Index(v.order, "clients")+1, "subject-to")
-		}
-	}
-	if network := v.text["network"]; zones.IsMatrix(network) {
-		v.matrix, v.text["network"] = network, zones.Label(network)
-		if v.text["regions"] != "" {
-			v.text["regions"] = v.text["network"]
+		if row.IfAbsent != "" {
+			v.spec.text[row.Name] = row.IfAbsent
+		} else if row.ImpliesDefault() && !slices.Contains(v.Unused, row.Name) {
+			v.spec.text[row.Name] = row.Default
 		}
 	}
 }
 
-// paramsIn returns the members of a JSON object, and false for any other value.
-func paramsIn(v json.RawMessage) (params map[string]json.RawMessage, ok bool) {
-	ok = v[0] == '{' && json.Unmarshal(v, &params) == nil
-	return params, ok
+// fieldIndex has the index in Settings of each setting that has a field.
+var fieldIndex = func() map[string]int {
+	index := map[string]int{}
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[Settings]()) {
+		if name := field.Tag.Get("setting"); name != "" {
+			index[name] = field.Index[0]
+		}
+	}
+	return index
+}()
+
+// setFields sets the fields of Settings from their text.
+func (v *Values) setFields(fixed map[string]string) {
+	v.Param, v.WorkloadParam = v.paramsIn("param"), v.paramsIn("workload-param")
+	fields := reflect.ValueOf(&v.Settings).Elem()
+	for i := range settingtable.Rows {
+		name := settingtable.Rows[i].Name
+		text := cmp.Or(v.spec.text[name], fixed[name])
+		switch at, hasField := fieldIndex[name]; {
+		case text == "", slices.Contains(withoutField, name):
+		case hasField:
+			parseInto(fields.Field(at).Addr().Interface(), text)
+		default:
+			v.WorkloadParam[name] = text
+		}
+	}
+	if v.Retry == client.RetryRegistered {
+		v.RetryName = v.spec.text["retry"]
+	}
 }
 
-func settingText(v json.RawMessage) string {
-	var s string
-	if isText := v[0] == '"' || string(v) == "null"; isText && json.Unmarshal(v, &s) == nil {
-		return s
+// withoutField names the settings that have no tagged field, other than the workload's parameters that have a flag.
+var withoutField = []string{"param", "workload-param", "phases", "extend"}
+
+// paramsIn returns the parameters that a setting holds.
+func (v *Values) paramsIn(holder string) map[string]string {
+	values := map[string]string{}
+	for _, name := range v.spec.params[holder] {
+		values[name] = v.spec.text[holder+"."+name]
 	}
-	params, ok := paramsIn(v)
-	if !ok {
-		return string(v)
-	}
-	var list []string
-	for _, n := range slices.Sorted(maps.Keys(params)) {
-		list = append(list, n+"="+settingText(params[n]))
-	}
-	return strings.Join(list, ", ")
+	return values
 }
 
-// NamesIn returns the names of the settings in a spec, in order of appearance.
-func NamesIn(spec json.RawMessage) []string {
-	d := json.NewDecoder(strings.NewReader(string(spec)))
-	var names []string
-	if _, err := d.Token(); err != nil {
-		return nil
-	}
-	for d.More() {
-		t, err := d.Token()
-		if err != nil {
-			return names
+// parseInto sets a field of Settings. It ignores errors, because a report must open even if a later release has given a
+// setting a new syntax.
+func parseInto(field any, text string) {
+	switch p := field.(type) {
+	case *string:
+		*p = text
+	case *bool:
+		*p = text == "true"
+	case *int:
+		*p, _ = strconv.Atoi(text)
+	case *int64: // a bandwidth, such as 500MB
+		*p, _ = strconv.ParseInt(input.Number(strings.TrimSuffix(text, "B")), 10, 64)
+	case *float64:
+		*p, _ = strconv.ParseFloat(text, 64)
+	case *time.Duration:
+		*p, _ = time.ParseDuration(text)
+	case *rng.Dist:
+		*p, _ = rng.ParseDist(text)
+	case *rng.Seed:
+		seed, _ := strconv.ParseUint(text, 10, 64)
+		*p = rng.Seed(seed)
+	case *client.TimestampSource:
+		*p = client.TimestampSource(max(0, slices.Index(client.TimestampSourceNames, text)))
+	case *client.RetryPolicy:
+		*p = client.RetryRegistered
+		if builtin := slices.Index(client.RetryPolicyNames, text); builtin >= 0 {
+			*p = client.RetryPolicy(builtin)
 		}
-		var value json.RawMessage
-		if err := d.Decode(&value); err != nil {
-			return names
-		}
-		names = append(names, t.(string))
 	}
-	return names
 }

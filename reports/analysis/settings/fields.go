@@ -7,8 +7,8 @@ import (
 	"interleave/txnproto/engine/client"
 )
 
-// Settings has a field for each setting of a run. It is the only such list: spec.Run embeds it to ask for a run, and the
-// record of a result embeds it to say what ran. The tag of a field is the name of its setting in a spec file.
+// Settings has a field for each setting of a run. It is the only such list: spec.Run embeds it to ask for a run, and
+// Values embeds it to say what ran. The tag of a field is the name of its setting in a spec file.
 type Settings struct {
 	Protocol string            `setting:"protocol"`
 	Param    map[string]string // parameters of the protocol and the policies: "2pl.victim" → "oldest"

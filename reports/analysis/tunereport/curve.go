@@ -32,7 +32,7 @@ func (b *Best) Curve() (points []CurvePoint) {
 			settings = ""
 		}
 		if at := slices.IndexFunc(b.Explored, func(p Point) bool { return p.Settings == settings }); at >= 0 {
-			points = append(points, CurvePoint{b.Explored[at], d.ValueFor(b.Protocol, text), settings == b.Tuned.Settings && b.Status.Acceptable()})
+			points = append(points, CurvePoint{b.Explored[at], d.ValueFor(b.Traits, text), settings == b.Tuned.Settings && b.Status.Acceptable()})
 		}
 	}
 	slices.SortStableFunc(points, func(x, y CurvePoint) int {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/reportjson"
+	"interleave/internal/base/semver"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
@@ -45,6 +46,9 @@ func restore(r *Report) error {
 	}
 	for i := range r.Best {
 		b := &r.Best[i]
+		if semver.Compare(r.Version, "0.13") < 0 {
+			b.Traits = result.FormerTraits(b.Protocol)
+		}
 		if !b.Status.Valid() {
 			return fmt.Errorf("best %d: status %q is unknown", i+1, b.Status)
 		}

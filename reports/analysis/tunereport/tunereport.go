@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/reportjson"
 	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/finding"
 	"interleave/reports/result/note"
@@ -103,6 +104,8 @@ type Best struct {
 	Runs              int    `json:"runs"`               // the number of runs of the search
 	// LibraryRuns is the number of runs that hashicorp/raft executed. Reports before version 0.5 lack it.
 	LibraryRuns int `json:"library_runs,omitempty"`
+	// Traits are the properties of the protocol that the report needs. They are stored since version 0.13.
+	Traits settings.Traits `json:"traits,omitzero"`
 	// Qualifier is a suffix of the protocol's name, such as "(stored procedures)".
 	Qualifier string `json:"qualifier,omitempty"`
 	// OwnSettings are the other settings that the protocol chose itself, and in which it differs from its rivals.

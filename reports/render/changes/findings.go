@@ -39,7 +39,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		if f.Runs != nil {
 			run = f.Runs[0]
 		}
-		t := findingText{kind: f.Kind, run: runName(&v.Naming, run), command: v.Suggest.Program.Command(f.Command), changes: f.Changes}
+		t := findingText{kind: f.Kind, run: runName(&v.Naming, run), command: v.Suggest.Program.Command(CommandOf(f)), changes: f.Changes}
 		switch f.Kind {
 		case regress.Regressed:
 			t.what = ": " + listChanges(f.Changes, func(c *regress.Change) string { return c.Name })
@@ -161,4 +161,18 @@ func oneLineEach(findings []findingText) (lines []string) {
 		lines = append(lines, f.heading()+"  "+f.run+cmp.Or(f.sized, f.what))
 	}
 	return lines
+}
+
+// CommandOf returns the command that repeats the runs of a finding.
+func CommandOf(f regress.Finding) string {
+	switch {
+	case f.Kind == regress.SlowerProgram:
+		return f.Command
+	case f.Kind == regress.NewlyFailed: // The run fails without the search that chose its load.
+		return f.Runs[0].Command
+	case f.Compared != nil:
+		return suggest.CommandFor(f.Compared).String()
+	default:
+		return suggest.CommandFor(f.Runs).String()
+	}
 }

@@ -89,7 +89,7 @@ func Settings(rep *regress.Report) string {
 // ofSeeds lists the seeds of the runs, as a suffix for their name.
 func ofSeeds(runs []*result.Result) string {
 	if len(runs) == 1 {
-		return ", seed " + runs[0].Settings().Seed.String()
+		return ", seed " + runs[0].Setting("seed")
 	}
 	return ", seeds " + runset.Seeds(runs, ", ")
 }

@@ -15,6 +15,7 @@ import (
 	"interleave/reports/render/findings"
 	"interleave/reports/render/label"
 	"interleave/reports/render/runtext"
+	"interleave/reports/render/suggest"
 	"interleave/reports/render/summary"
 )
 
@@ -103,7 +104,7 @@ func (p *panel) against() string {
 func (s *subject) commands() (all []string) {
 	protocols := map[string][]string{} // by the rest of the command
 	for _, v := range variantsIn(s.confs...) {
-		command := runset.CommandFor(v.Runs)
+		command := suggest.CommandFor(v.Runs)
 		rest := command.Without("protocol").String()
 		if !slices.Contains(all, rest) {
 			all = append(all, rest)

@@ -179,7 +179,7 @@ func (s *Set) overTime(conf *configuration, series *timeSeries, scaled []*config
 	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: c.Title}
 	seed := ""
 	if v := &conf.Variants[0]; len(v.Runs) > 1 {
-		seed = ", seed " + v.Runs[0].Settings().Seed.String()
+		seed = ", seed " + v.Runs[0].Setting("seed")
 	}
 	c.shows = c.Title + " over time" + seed
 	c.Title += seed

@@ -69,7 +69,7 @@ func WriteCSV(w io.Writer, results []*result.Result, named ...metric.Metric) err
 	for _, r := range result.WithLosses(results) {
 		outcome := r.Outcome().Kind()
 		for _, f := range r.Values(metrics) {
-			write(r, r.Settings().Seed.String(), string(r.Verdict), outcome, rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
+			write(r, r.Setting("seed"), string(r.Verdict), outcome, rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
 		}
 	}
 	means, firstRuns := runset.MeansWithRuns(results, metricsOf)

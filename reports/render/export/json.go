@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/finding"
@@ -23,7 +24,7 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 	if results == nil {
 		results = []*result.Result{}
 	}
-	file.Version, file.Runs = result.FormatVersion, result.WithLosses(results)
+	file.Version, file.Runs = result.FormatVersion, withResponses(result.WithLosses(results))
 	file.OverSeeds, file.Crossovers = runset.MeansOverSeeds(results), rank.ConfirmedCrossovers(by, runset.WithoutPredictions(results))
 	if len(results) > 0 {
 		if slices.ContainsFunc(results, runset.IsMeasured) {
@@ -44,4 +45,16 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 	}
 	_, err = w.Write(append(b, '\n'))
 	return err
+}
+
+// withResponses judges the limits of a benchmark again, as the text of a report does. A stored verdict may predate a rule.
+func withResponses(results []*result.Result) []*result.Result {
+	results = slices.Clone(results)
+	for i, r := range results {
+		if r.Standard != nil {
+			results[i] = new(*r)
+			gate.MarkResponses(results[i])
+		}
+	}
+	return results
 }

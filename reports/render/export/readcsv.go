@@ -47,7 +47,7 @@ func ReadRuns(file io.Reader) (runs []CSVRun) {
 func (c *CSVRun) Describes(r *result.Result) bool {
 	others := append([]string{columnVerdict, columnKind, columnClass, columnMetric, columnValue, columnHalfWidth, outcomeColumn}, RowColumns...)
 	for i, head := range c.heads {
-		if !slices.Contains(others, head) && c.cells[i] != safecsv.Cell(r.ExactSetting(head)) {
+		if !slices.Contains(others, head) && !r.Settings().Ignores(head) && c.cells[i] != safecsv.Cell(r.ExactSetting(head)) {
 			return false
 		}
 	}

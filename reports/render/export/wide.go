@@ -9,6 +9,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/render/safecsv"
+	"interleave/reports/render/suggest"
 	"interleave/reports/result"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/wire"
@@ -161,7 +162,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		for p := range wideParts {
 			row = append(row, serverSideCSV(r, itoa(int64(r.Breakdown[p]))))
 		}
-		row = append(row, runset.CommandWithRule(r))
+		row = append(row, suggest.CommandWithRule(r))
 		for _, name := range swept {
 			row = append(row, r.ExactSetting(name))
 		}

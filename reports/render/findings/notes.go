@@ -90,7 +90,7 @@ func whyNoCommits(r *result.Result) string {
 // anomalyOf describes a lost update or write skew that occurred in the user's SQL transactions, and that the isolation
 // level allows. It returns nil if there is none.
 func anomalyOf(r *result.Result) []note.Note {
-	if r.Verdict != result.VerdictOK || r.Settings().SQL == "" || r.UpperBound() {
+	if r.Verdict != result.VerdictOK || r.Setting("sql") == "" || r.UpperBound() {
 		return nil
 	}
 	for _, a := range r.Isolation.Anomalies {

@@ -79,7 +79,7 @@ func ProtocolInText(r *result.Result) string {
 
 // KeysOf returns the display name of the run's key distribution, or "" if its workload has no such setting.
 func KeysOf(r *result.Result) string {
-	if r.Settings().Distribution == "" {
+	if r.Setting("distribution") == "" {
 		return ""
 	}
 	return Keys(runset.DistributionOf(r))

@@ -19,7 +19,7 @@ func Bracket(c *rank.Comparison, x *rank.Crossover) string {
 	}
 	var others []string
 	keys := x.From.Values[x.Axis].Keys.Name
-	if keys != "" && slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Settings().Theta != nil && r.Settings().Distribution != keys }) {
+	if keys != "" && slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Setting("theta") != "" && r.Setting("distribution") != keys }) {
 		others = append(others, label.Keys(runset.Distribution{Name: keys}))
 	}
 	if title := TitleWithout(x.From, c.Swept[x.Axis]); title != "" {

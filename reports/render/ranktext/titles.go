@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/settingtable"
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/render/label"
@@ -22,8 +23,8 @@ func TitleWithout(conf *rank.Configuration, setting string) string {
 func PointTitle(p dimension.Point) string {
 	var items []string
 	for _, v := range p {
-		switch {
-		case v.Text == "" && (rank.IsConditional(v.Setting) || v.Within != ""):
+		switch row := settingtable.Named(v.Setting); {
+		case v.Text == "" && (row.DependsOnProtocol() || row.OmitDefault || v.Within != ""):
 		case v.Dimension() == dimension.Keys:
 			items = append(items, label.Keys(v.Keys))
 		case v.Text == "":
@@ -41,7 +42,7 @@ func StableTitle(p dimension.Point) string {
 	var items []string
 	for _, v := range p {
 		switch {
-		case v.Text == "" && rank.IsConditional(v.Setting):
+		case v.Text == "" && settingtable.Named(v.Setting).DependsOnProtocol():
 		case v.Dimension() == dimension.Keys:
 			items = append(items, label.KeysID(v.Keys))
 		default:

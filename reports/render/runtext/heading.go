@@ -93,7 +93,7 @@ func (w *Writer) sharedSettings(operations string) []string {
 	}
 	add(prose.Counted(get("keys"), "key"))
 	// Each class has its own number of operations, which the table of classes shows.
-	if !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Settings().Classes != "" }) {
+	if !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Setting("classes") != "" }) {
 		add(prose.Counted(get("ops"), "operation per transaction", "operations per transaction"))
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
@@ -132,7 +132,7 @@ func (w *Writer) SharedNetwork() string {
 	return network
 }
 
-// NonDefaultSettings lists the settings that the runs' command lines give explicitly, except the varying ones,
+// NonDefaultSettings lists the settings that are needed to repeat the runs, except the varying ones,
 // the fitted ones and those named in shown. It includes a protocol's parameters even if the runs of other protocols lack them.
 func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	shown = append(shown, "protocol", "distribution", "theta")
@@ -153,7 +153,7 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	}
 	hidden := map[use]bool{} // Deciding this takes a pass over all runs.
 	for _, r := range w.Results {
-		for _, f := range r.Settings().Given {
+		for _, f := range r.Settings().Changed {
 			name, value := f.Name, f.Value
 			if r.Measured != nil && (name == "network" || name == "fsync") {
 				value = r.Setting(name) // the whole time, as in its prediction; the command has only the added delay
@@ -187,7 +187,7 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 			if _, known := hidden[u]; !known {
 				hidden[u] = w.isShown(f, shown) || w.setByRow(r, f)
 			}
-			if !hidden[u] && !slices.Contains(runset.Execution(r).Unused, name) && !slices.Contains(out, text) {
+			if !hidden[u] && !r.Settings().Ignores(name) && !slices.Contains(out, text) {
 				out = append(out, text)
 			}
 		}
@@ -212,7 +212,7 @@ func (w *Writer) isShown(f settings.Assignment, shown []string) bool {
 // setByRow reports whether a flag of r belongs to its named row, because the protocol lacks it in another row.
 func (w *Writer) setByRow(r *result.Result, f settings.Assignment) bool {
 	return r.Row != nil && slices.ContainsFunc(w.Results, func(o *result.Result) bool {
-		return runset.RowPosition(o) != r.Row.Position && o.Protocol() == r.Protocol() && !slices.Contains(o.Settings().Given, f)
+		return runset.RowPosition(o) != r.Row.Position && o.Protocol() == r.Protocol() && !slices.Contains(o.Settings().Changed, f)
 	})
 }
 
@@ -249,9 +249,9 @@ func (w *Writer) Replication(value string) string {
 // it returns "".
 func (w *Writer) SharedLogic() string {
 	if slices.ContainsFunc(w.Results, func(r *result.Result) bool {
-		return runset.Execution(r).Defaults["logic"] != "node" && r.Measured == nil
+		return r.Settings().Chosen["logic"] != "node" && r.Measured == nil
 	}) ||
-		!w.Results[0].Settings().StoredProcedures {
+		!w.Results[0].Settings().StoredProcedures() {
 		return ""
 	}
 	return runset.StoredProcedures

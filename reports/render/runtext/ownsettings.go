@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/reports/analysis/runset"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
 )
 
@@ -58,7 +59,7 @@ func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
 		for i, r := range s.Results {
 			switch value := own[i][setting]; {
 			case value == "" || slices.Equal(values, []string{value}):
-			case runset.Execution(r).Defaults[setting] != "" && (setting == "logic" || r.RegionLoss != nil && setting == "full-replication" || s.Varies(setting)): // already in the row's label
+			case r.Settings().Chosen[setting] != "" && (setting == "logic" || r.RegionLoss != nil && setting == "full-replication" || s.Varies(setting)): // already in the row's label
 			case setting == "commit" && runset.IsSystem(r): // worth stating only if a spec gave a commit protocol
 				if given[setting] != nil {
 					texts[r] = append(texts[r], "its own commit protocol")
@@ -71,4 +72,27 @@ func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
 		}
 	}
 	return texts
+}
+
+// ChosenSkew returns an item of a heading for each clock skew that protocols have chosen, such as "clock-skew 4ms for
+// tapir". It names no protocol if all have chosen it, and returns nothing if the skew is swept.
+func (w *Writer) ChosenSkew() (items []string) {
+	const setting = "clock-skew"
+	if slices.Contains(slices.Concat(w.Varying, w.Covarying, w.Conditional), setting) {
+		return nil
+	}
+	runs := map[string][]*result.Result{} // by the value that they chose
+	for _, r := range w.Results {
+		if value := r.Settings().Chosen[setting]; value != "" {
+			runs[value] = append(runs[value], r)
+		}
+	}
+	for _, value := range slices.Sorted(maps.Keys(runs)) {
+		item := setting + " " + value
+		if len(runs[value]) < len(w.Results) {
+			item += " for " + prose.JoinAnd(runset.Protocols(runs[value]))
+		}
+		items = append(items, item)
+	}
+	return items
 }

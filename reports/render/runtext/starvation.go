@@ -225,7 +225,7 @@ func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message
 			hints = append(hints, message.Sprintf("Clock skew: the abort rate is %s with the slowest clocks and %s with the fastest.", units.Share(slow), units.Share(fast)))
 		}
 	}
-	if reason != "" && runset.MostlyBacksOff(k) && r.Settings().Retry == "exponential" {
+	if reason != "" && runset.MostlyBacksOff(k) && r.Setting("retry") == "exponential" {
 		hints = append(hints, message.Sprintf("Exponential backoff (%v) is over half of the mean latency.", message.SettingValue("backoff-max", units.Duration(r.Settings().BackoffMax))))
 	}
 	return hints

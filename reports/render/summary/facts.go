@@ -66,6 +66,7 @@ func settingsLine(c *rank.Comparison, planElsewhere bool) (parts []string, passe
 		replication = fmt.Sprintf("raft (exact model in %d of %d runs)", n.Args.Total-n.Args.Count, n.Args.Total)
 	}
 	parts = append(parts, runs.SharedLogic(), replication, network)
+	parts = append(parts, runs.ChosenSkew()...)
 	stated := []string{"workload", "clients", "subject-to", "replication", "regions", "network"}
 	if planElsewhere {
 		stated = append(stated, "fault")

@@ -18,7 +18,7 @@ func skewFirst[T any](parts []T, runOf func(T) *result.Result) []T {
 	if !slices.ContainsFunc(parts, func(p T) bool { return runOf(p).Settings().WasGiven("theta") }) {
 		return parts
 	}
-	return moveLast(parts, func(p T) bool { return runOf(p).Settings().Distribution == "uniform" })
+	return moveLast(parts, func(p T) bool { return runOf(p).Setting("distribution") == "uniform" })
 }
 
 // moveLast returns the elements for which isLast is false, and then the others, each in their order.

@@ -39,7 +39,7 @@ func retriesInterfere(res *result.Result) bool {
 // shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs into the
 // same conflict again. If so, the returned note.Args hold the setting that limits the backoff, and the advised
 // changes.
-func shortBackoff(s *Settings) (args note.Args, short bool) {
+func shortBackoff(s *Setup) (args note.Args, short bool) {
 	const trips = 10 // a transaction takes about this many round trips
 	trip := units.ThreeDigits(s.RoundTrip)
 	args = note.Args{Setting: "backoff-max", Value: units.Duration(s.BackoffMax), Duration: s.BackoffMax, Limit: trip}
@@ -87,7 +87,7 @@ func oneDigit(d time.Duration) string {
 // short, a longer backoff. Neither change is enough alone. A low MPL is not enough, because even two transactions
 // can abort each other forever if they retry immediately. A longer backoff is not enough, because many concurrent
 // transactions would need a backoff of minutes.
-func LivelockAdvice(s *Settings) message.Message {
+func LivelockAdvice(s *Setup) message.Message {
 	args, short := shortBackoff(s)
 	switch concurrent := min(s.Clients, cmp.Or(s.MPL, s.Clients)); {
 	case concurrent > 2:

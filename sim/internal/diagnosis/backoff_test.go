@@ -58,11 +58,11 @@ func TestLateRetries(t *testing.T) {
 }
 
 func TestLivelockAdvice(t *testing.T) {
-	for want, change := range map[string]func(*Settings){
-		"try --mpl 2":                     func(s *Settings) { s.Clients = 3 },
-		"try --mpl 1":                     func(s *Settings) { s.MPL = 2 },
-		"try --retry exponential --mpl 2": func(s *Settings) { s.Retry = client.RetryImmediate },
-		"try --retry exponential":         func(s *Settings) { s.Retry, s.Clients = client.RetryImmediate, 2 },
+	for want, change := range map[string]func(*Setup){
+		"try --mpl 2":                     func(s *Setup) { s.Clients = 3 },
+		"try --mpl 1":                     func(s *Setup) { s.MPL = 2 },
+		"try --retry exponential --mpl 2": func(s *Setup) { s.Retry = client.RetryImmediate },
+		"try --retry exponential":         func(s *Setup) { s.Retry, s.Clients = client.RetryImmediate, 2 },
 	} {
 		s := &healthy().Settings
 		change(s)

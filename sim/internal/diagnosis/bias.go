@@ -50,7 +50,7 @@ func (r *run) biases() (notes []note.Note) {
 // zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should have
 // clients if the setting client-zones lists the zone. Without that setting, an open loop should have clients in
 // every zone, so that the arrivals are divided equally among the zones.
-func zonesWithoutClients(l *zones.Layout, s *Settings) (names []string) {
+func zonesWithoutClients(l *zones.Layout, s *Setup) (names []string) {
 	if l.Clients == nil && s.Rate == 0 {
 		return nil
 	}
@@ -72,7 +72,7 @@ func clientsForAllZones(l *zones.Layout) int {
 // retriesAreLate reports whether late retries slow down a protocol that waits for every aborted request to be
 // retried. Retries count as late if backoffs take a fifth of the measurement window. They also count as late if a
 // request has reached the retry limit, because that request is never retried.
-func retriesAreLate(res *result.Result, s *Settings) bool {
+func retriesAreLate(res *result.Result, s *Setup) bool {
 	if res.AbortedAttempts == 0 {
 		return false
 	}
@@ -88,7 +88,7 @@ var retrySettings = []string{"backoff", "backoff-max", "backoff-factor", "jitter
 
 // immediateRetries returns the changes of settings that make clients retry immediately and without limit. The
 // changes also remove the backoff settings, which are invalid with immediate retries.
-func immediateRetries(s *Settings) note.Changes {
+func immediateRetries(s *Setup) note.Changes {
 	c := note.Changes{}.Set("retry", "immediate")
 	for _, name := range retrySettings {
 		if slices.Contains(s.Changed, name) {

@@ -55,7 +55,7 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	// With group commit, a log disk is busy even at moderate load, and handles more load with larger batches. The
 	// disk is therefore a bottleneck only if requests spend almost all their time waiting for log writes.
 	logBound := r.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && !r.result.Faulted()
-	syncs := r.Settings.Fsync * time.Duration(max(r.Settings.LogSyncs, 1))
+	syncs := r.Settings.Fsync.Mean() * time.Duration(max(r.Settings.LogSyncs, 1))
 	add(logBound && logBusy && syncs > max(r.Settings.RoundTrip, r.Settings.CPULog), finding.Note(finding.FsyncBound, note.Args{}))
 	// A log write uses one CPU at a time, so it can dominate the latency while other CPUs are idle.
 	add(logBound && r.Settings.CPULog > r.Settings.RoundTrip && r.Settings.CPULog >= syncs, finding.Note(finding.LogCPUBound, note.Args{}))
@@ -76,7 +76,7 @@ func (r *run) bottlenecks() (notes []note.Note) {
 	} else if queued >= 0.5 && r.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/4 && !r.result.Faulted() {
 		limited := r.Settings.MPL > 0 && r.Settings.MPL < r.Settings.Clients
 		add(limited, finding.Note(finding.AdmissionSaturated, note.Args{}))
-		add(!limited && r.Settings.Rate > 0 && !r.result.Settings().AddsClients, finding.Note(finding.ClientLimit, r.busyZone()))
+		add(!limited && r.Settings.Rate > 0 && !r.result.Settings().AddClients, finding.Note(finding.ClientLimit, r.busyZone()))
 	}
 	return notes
 }

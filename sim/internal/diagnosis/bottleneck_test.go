@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/base/cpushare"
 	"interleave/internal/kernel/fault"
+	"interleave/internal/kernel/rng"
 	"interleave/internal/kernel/station"
 	"interleave/nodes"
 	"interleave/reports/result"
@@ -41,9 +42,9 @@ func TestSaturation(t *testing.T) {
 func TestMainCPUCost(t *testing.T) {
 	node := threshold(t, "(--cpus)", 89, 90, func(r *run, p int) { r.Load.Nodes = []Machine{{CPUStats: busy(10)}, {CPUStats: busy(p)}} })
 	// An attempt has four operations.
-	expect(t, "--cpu-op", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCommit = ms, 4*ms })
-	expect(t, "--cpu-commit", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCommit = ms, 5*ms })
-	expect(t, "--cpu-check", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCheck = ms, 2*ms })
+	expect(t, "--cpu-op", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCommit = rng.Constant(ms), rng.Constant(4*ms) })
+	expect(t, "--cpu-commit", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCommit = rng.Constant(ms), rng.Constant(5*ms) })
+	expect(t, "--cpu-check", node, func(r *run) { r.Settings.CPUOp, r.Settings.CPUCheck = rng.Constant(ms), 2*ms })
 	for want, work := range map[string]nodes.Work{
 		"(--cpus)": {MessageCPU: 45}, "--cpu-message": {MessageCPU: 45, ReplicationCPU: 1}, "--cpu-apply": {ApplyCPU: 46}, "--cpu-row": {ScanCPU: 46},
 		"--cpu-log": {LogCPU: 46},
@@ -77,7 +78,7 @@ func TestWaitsForTheLog(t *testing.T) {
 	fsync := threshold(t, "--fsync", 96, 97, func(r *run, p int) {
 		r.station(result.StationLogDisk, 1)
 		r.spend(wire.PartDisk, p)
-		r.Settings.Fsync = 2 * ms
+		r.Settings.Fsync = rng.Constant(2 * ms)
 	})
 	expect(t, "", fsync, func(r *run) { r.Settings.RoundTrip = 2 * ms })
 	expect(t, "--cpu-log", fsync, func(r *run) { r.Settings.CPULog = 3 * ms })

@@ -110,10 +110,10 @@ func (r *run) slowestReplica(busiest *Machine) string {
 // checks and commits, and assumes that cpu-check is charged once per operation, and cpu-commit once per attempt.
 func (r *run) mainCPUCost() string {
 	s, opsPerAttempt := &r.Settings, time.Duration(r.result.Operations/r.result.FinishedAttempts())
-	switch perOp := max(s.CPUOp, s.CPUCheck); {
-	case s.CPUCommit/max(opsPerAttempt, 1) > perOp:
+	switch perOp := max(s.CPUOp.Mean(), s.CPUCheck); {
+	case s.CPUCommit.Mean()/max(opsPerAttempt, 1) > perOp:
 		return "cpu-commit"
-	case s.CPUCheck > s.CPUOp:
+	case s.CPUCheck > s.CPUOp.Mean():
 		return "cpu-check"
 	case perOp > 0:
 		return "cpu-op"

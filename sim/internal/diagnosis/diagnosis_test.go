@@ -23,7 +23,7 @@ const ms = time.Millisecond
 func healthy() *run {
 	r := &run{
 		Observations: &Observations{
-			Settings: Settings{
+			Settings: Setup{
 				Protocol: "p", Shards: 3, Replicas: 3, CopiesOfShard: 3, Machines: 3, Clients: 10,
 				Retry: client.RetryExponential, Backoff: ms, BackoffMax: 100 * ms, RoundTrip: ms,
 				Warmup: time.Second,

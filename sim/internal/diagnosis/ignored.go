@@ -65,8 +65,10 @@ var ignoreRules = []struct {
 	{"fsync cpu-log log-syncs log-batch disk-sync disk-bandwidth lease initial-leaders", func(r *run) message.Message {
 		return when(r.result.Unlogged(), "on commits (it writes no log, and has no leaders)")
 	}},
-	{"log-syncs", func(r *run) message.Message { return when(r.Settings.Fsync == 0 && r.Settings.CPULog == 0, freeSyncs) }},
-	{"disk-sync", func(r *run) message.Message { return when(r.Settings.Fsync == 0, freeSyncs) }},
+	{"log-syncs", func(r *run) message.Message {
+		return when(r.Settings.Fsync.Mean() == 0 && r.Settings.CPULog == 0, freeSyncs)
+	}},
+	{"disk-sync", func(r *run) message.Message { return when(r.Settings.Fsync.Mean() == 0, freeSyncs) }},
 	{"latch", func(r *run) message.Message { return when(!r.Used.LatchWaits, "(nothing waited for a latch)") }},
 	{"retry-discount", func(r *run) message.Message { return when(!r.Used.RetryDiscount, "(no retry sent an operation again)") }},
 	{"cpu-commit", func(r *run) message.Message {

@@ -16,7 +16,7 @@ import (
 func (r *run) noteRunLength() {
 	res := r.result
 	finished := steady.Finished{
-		Plan: r.Plan, Snapshot: r.Snapshot, Gap: max(r.Window.SlowestUncontended, r.Settings.Think),
+		Plan: r.Plan, Snapshot: r.Snapshot, Gap: max(r.Window.SlowestUncontended, r.Settings.Think.Mean()),
 		Disturbed: r.Window.Finite || len(r.Faults.Log) > 0 || res.Resources.LeaderlessNS > 0 || res.Resources.Elections > 0,
 	}
 	if r.Settings.Rate > 0 {

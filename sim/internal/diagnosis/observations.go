@@ -10,10 +10,10 @@ import (
 	"interleave/internal/kernel/fault"
 	"interleave/internal/kernel/station"
 	"interleave/nodes"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/analysis/steady"
 	"interleave/reports/result/note"
 	"interleave/txnproto"
-	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/clienthook"
 	"interleave/txnproto/engine/policies"
 )
@@ -21,7 +21,7 @@ import (
 // Observations are the facts about a run that the rules need in addition to its result. They are taken when the
 // measurement window closes, and share no mutable state with the engine.
 type Observations struct {
-	Settings   Settings
+	Settings   Setup
 	Protocol   Protocol
 	Plan       steady.Plan
 	Snapshot   steady.Snapshot // at the end of the window
@@ -34,27 +34,16 @@ type Observations struct {
 	Extensions []registry.Extension // the parts of the run that other modules have registered
 }
 
-// Settings are the settings that the rules read. A field without a comment has the value of the field or method of
-// spec.Run with the same name, or the mean if that is a distribution.
-type Settings struct {
+// Setup has the settings of a run, and the values that follow from several of them.
+type Setup struct {
+	settings.Settings
 	Changed []string // those of [WatchedSettings] that do not have their default
 
-	Protocol, Logic, Replication                  string
-	Shards, Replicas, CopiesOfShard, Machines     int
-	Clients, PerClient, MPL, MaxOpen, MaxAttempts int
-	CPUs, LogSyncs                                int
-	CPUSharing                                    cpushare.Sharing
-	Rate, Loss                                    float64
-	FullyReplicated                               bool
-	LeaderReads                                   nodes.ReadPath
-	Timestamps                                    client.TimestampSource
-	Retry                                         client.RetryPolicy
-	Policies                                      policies.Selection
-
-	Backoff, BackoffMax, Think                         time.Duration
-	Warmup, StarvationAfter                            time.Duration
-	CPUOp, CPUCommit, CPUCheck, CPURow, CPUApply       time.Duration
-	CPUMessage, CPUWakeup, CPULog, Fsync, LocalLatency time.Duration
+	CopiesOfShard   int  // the number of replicas that each shard really has
+	FullyReplicated bool // each region has a copy of all data
+	LeaderReads     nodes.ReadPath
+	CPUSharing      cpushare.Sharing
+	Policies        policies.Selection
 
 	RoundTrip    time.Duration // the longest in the network
 	Loopback     time.Duration // the mean latency within a node, which the network can hold below LocalLatency

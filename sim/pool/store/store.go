@@ -4,7 +4,7 @@
 // A directory holds one experiment: a file per run, with a checksum and the build that produced
 // it, the spec, and the files derived from the results. A search has an Artifact in place of the spec, and
 // a Measurement also has its fit.
-// Package outdir protects the files that the user wrote or edited. No run is overwritten: those of other
+// Package outdir protects the files that the user wrote or edited. No measurements are overwritten: runs of other
 // builds and damaged ones move to a subdirectory. Several processes
 // may use a directory at once, unless they would write different contents to the same files.
 package store
@@ -71,6 +71,9 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 			results[i] = stored[0]
 		}
 	}
+	if err := s.adopt(runs, results, build); err != nil {
+		return nil, err
+	}
 	if remaining == 0 {
 		return results, nil
 	}
@@ -84,6 +87,34 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 		s.noteResuming(len(runs), remaining)
 	}
 	return results, nil
+}
+
+// adopt gives the stored results the requests of the runs that reuse them. An earlier command may have left a setting at
+// its default that this one gives, or the reverse. If this command's experiment replaces that of the directory, adopt also
+// updates the files, so that a report of the directory agrees with the command.
+func (s *Sweep) adopt(runs []spec.Run, results []*result.Result, build string) error {
+	var changed []int
+	for i, r := range results {
+		if r != nil && !slices.Equal(r.Settings().Given, runs[i].Given()) {
+			results[i] = r.AskedFor(spec.RequestOf(&runs[i]))
+			changed = append(changed, i)
+		}
+	}
+	if changed == nil || s.Runs == nil || s.Variants {
+		return nil
+	}
+	if _, foreign, err := SplitRuns(s.Dir, s.Runs); err != nil || foreign != nil {
+		return err
+	}
+	if err := s.plan(); err != nil {
+		return err
+	}
+	for _, i := range changed {
+		if err := Save(s.Path(&runs[i]), build, atomicfile.OwnPart, results[i]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func hasUnhashedInput(r *result.Result) bool {
