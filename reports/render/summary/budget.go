@@ -19,7 +19,7 @@ type form struct {
 	table func(size) answer.Table
 }
 
-// A budget is the room that an output has for a table. This file is the only place that measures text.
+// A budget is the room that an output has for a table. This file is the only place that measures the height of text.
 type budget struct {
 	most size
 	// screen is set for a terminal, in which a table must also fit the width, and take at most the given number of lines.

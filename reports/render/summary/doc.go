@@ -2,7 +2,7 @@
 // --require, and the table of fixes.
 //
 // [Build] makes the [Document] of a comparison, which the terminal, the HTML report and the web UI then only draw. Its
-// tables are made in four steps, each of which has its own file:
+// tables are made in four steps:
 //
 //	sheet.go     A sheet holds the ranked variants that a table is about.
 //	columns.go   One list has all that a table can say of a variant. To add a column, add an entry there.

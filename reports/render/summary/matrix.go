@@ -57,7 +57,9 @@ func (s *sheet) matrixTable(m matrix, rows []rank.Variant, columns []int) answer
 		t.Heads = append(t.Heads, m.lastHead)
 	}
 	for _, p := range m.panels {
-		s.addGroup(&t, p.title, rows, func(v *rank.Variant) (cells []answer.Cell) {
+		addHeading(&t, p.title)
+		for row, v := range rows {
+			var cells []answer.Cell
 			for _, i := range columns {
 				cell := answer.Cell{Text: "–"}
 				if e, ran := s.entry(p.confs[i], v.Name); ran {
@@ -68,8 +70,8 @@ func (s *sheet) matrixTable(m matrix, rows []rank.Variant, columns []int) answer
 			if m.last != nil {
 				cells = append(cells, m.last(p, v.Name))
 			}
-			return cells
-		})
+			s.addRow(&t, rows, row, cells)
+		}
 	}
 	return t
 }
@@ -147,7 +149,7 @@ func (s *sheet) addLeaders(t *answer.Table, contender *rank.Variant, confs []int
 	if len(s.others) == 0 {
 		return
 	}
-	t.Rows = append(t.Rows, answer.Row{Heading: otherMetricsHeading})
+	addHeading(t, otherMetricsHeading)
 	rivals := hasRivals(s.Comparison)
 	for _, other := range s.others {
 		cells := answer.Cells(ranktext.Superlative(other.By))

@@ -14,20 +14,18 @@ import (
 	"interleave/reports/result"
 )
 
-// withPredictions puts a row for the prediction below each measured row of a configuration. Each side is ranked on its own.
-func (s *sheet) withPredictions(rows []answer.Row, conf int, cells func(entry) []answer.Cell) (all []answer.Row) {
-	for _, row := range rows {
-		all = append(all, row)
-		if row.Cells == nil {
-			continue
-		}
-		measured := s.Configurations[conf].Variant(row.Cells[0].Text)
-		if rivals, prediction := predictionOf(measured, s.model); rivals != nil {
-			e := entry{Variant: &prediction, conf: conf, standing: rivals.Standing(), measured: measured}
-			all = append(all, answer.Row{Cells: append(answer.Cells("  predicted"), cells(e)...)})
-		}
+// predictionRows returns the row that stands below a measured variant in a terminal, if it has one. The predictions are
+// ranked among themselves.
+func (s *sheet) predictionRows(measured entry, cells func(entry) []answer.Cell) []answer.Row {
+	if !s.hasBars() || s.model == nil {
+		return nil
 	}
-	return all
+	rivals, prediction := predictionOf(measured.Variant, s.model)
+	if rivals == nil {
+		return nil
+	}
+	e := entry{Variant: &prediction, conf: measured.conf, standing: rivals.Standing(), measured: measured.Variant}
+	return []answer.Row{{Cells: append(answer.Cells("  predicted"), cells(e)...)}}
 }
 
 // predictionError is the cell with the error in the ranked metric, which only the row of a prediction has.

@@ -1,11 +1,9 @@
 package summary
 
 import (
-	"slices"
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/reports/analysis/rank"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/ranktext"
@@ -59,13 +57,13 @@ func (s *sheet) rowTable(columns []column, maxRows int) answer.Table {
 			t.Rows = append(t.Rows, answer.Row{})
 		}
 		ranked := s.Configurations[conf].InRankOrder()
-		shown, first := s.ordered(ranked[:min(len(ranked), maxRows)]), len(t.Rows)
+		shown := s.ordered(ranked[:min(len(ranked), maxRows)])
 		omittedRows = prose.OfAll(len(shown), len(ranked), "rows")
-		s.addGroup(&t, s.groupTitle(conf), shown, func(v *rank.Variant) []answer.Cell {
-			return cells(entry{Variant: v, conf: conf, standing: s.standings[conf]})
-		})
-		if s.hasBars() && s.model != nil {
-			t.Rows = append(t.Rows[:first], s.withPredictions(slices.Clone(t.Rows[first:]), conf, cells)...)
+		addHeading(&t, s.groupTitle(conf))
+		for j := range shown {
+			e := entry{Variant: &shown[j], conf: conf, standing: s.standings[conf]}
+			s.addRow(&t, shown, j, cells(e))
+			t.Rows = append(t.Rows, s.predictionRows(e, cells)...)
 		}
 	}
 	t.Note = s.note(omitted(omittedRows, prose.OfAll(len(confs), len(all), "configurations")))

@@ -155,26 +155,28 @@ func (s *sheet) newTable(style answer.Style) answer.Table {
 	return answer.Table{Heads: []string{head}, Names: 1, Style: style}
 }
 
-// addGroup adds a row for each variant to a table, below a title unless that is "". cells returns those after the name.
-func (s *sheet) addGroup(t *answer.Table, title string, variants []rank.Variant, cells func(*rank.Variant) []answer.Cell) {
-	if title != "" {
-		t.Rows = append(t.Rows, answer.Row{Heading: title})
+// addHeading adds a subheading to a table, unless it is "".
+func addHeading(t *answer.Table, heading string) {
+	if heading != "" {
+		t.Rows = append(t.Rows, answer.Row{Heading: heading})
 	}
-	for i := range variants {
-		v := &variants[i]
-		row := answer.Row{Cells: append(answer.Cells(s.name(v)), cells(v)...)}
-		if s.page {
-			row.Series = SeriesOf(s.view, v)
-		}
-		switch {
-		case v.Serializable(), s.only != nil: // The title of a single protocol's values says if it is weaker.
-		case s.page:
-			row.Cells[0].Text += weakerMark
-		case i == 0 || variants[i-1].Serializable():
-			t.Rows = append(t.Rows, answer.Row{Heading: s.Style.Faint(ranktext.WeakerHeading)})
-		}
-		t.Rows = append(t.Rows, row)
+}
+
+// addRow adds the row of the i-th variant of a group to a table. The cells follow its name.
+func (s *sheet) addRow(t *answer.Table, group []rank.Variant, i int, cells []answer.Cell) {
+	v := &group[i]
+	row := answer.Row{Cells: append(answer.Cells(s.name(v)), cells...)}
+	if s.page {
+		row.Series = SeriesOf(s.view, v)
 	}
+	switch {
+	case v.Serializable(), s.only != nil: // The title of a single protocol's values says if it is weaker.
+	case s.page:
+		row.Cells[0].Text += weakerMark
+	case i == 0 || group[i-1].Serializable():
+		addHeading(t, s.Style.Faint(ranktext.WeakerHeading))
+	}
+	t.Rows = append(t.Rows, row)
 }
 
 // weakerMark follows the name of a variant that is weaker than serializable, unless it stands below such a heading.
