@@ -127,8 +127,8 @@ func accuracyOf(measured, model *rank.Comparison) *calreport.Report {
 }
 
 // predictionErrors returns the table of the errors of each metric over all rows.
-func (s *sheet) predictionErrors() answer.Table {
-	accuracy := accuracyOf(s.Comparison, s.model)
+func predictionErrors(measured, model *rank.Comparison) answer.Table {
+	accuracy := accuracyOf(measured, model)
 	return answer.TableOf(new(caltext.Errors(accuracy, accuracy.Compared())))
 }
 

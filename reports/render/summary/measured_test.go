@@ -9,6 +9,7 @@ import (
 	"interleave/reports/analysis/dimension"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/finding"
+	"interleave/reports/render/prose"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
 	"interleave/reports/result/note"
@@ -88,5 +89,17 @@ func TestAdviceSuitsAMeasurement(t *testing.T) {
 	}
 	if got := strings.Join(strings.Fields(layout.Plain(b.String())), " "); !strings.Contains(got, "use --duration 8s") || strings.Contains(got, "extend") {
 		t.Error(got)
+	}
+}
+
+func TestPredictionsOfASurgeBesideItsBaseline(t *testing.T) {
+	surge := fake.Measured("2pl", `"rate":100,"fault":"surge=3:clients@1s+1s"`, 100, 40)
+	for _, r := range surge {
+		r.SetAvailability(&result.Availability{SurgesOnly: true, Faults: []result.Fault{{}}, Baseline: 100, Verdict: result.Collapsed, Backlog: &result.Backlog{Verdict: result.Collapsed}})
+	}
+	calm := fake.Measured("2pl", `"rate":100,"fault":"none"`, 100, 90)
+	_, rows := PredictionErrors(rank.By{}, []*result.Result{calm[1], surge[1]}, []*result.Result{calm[0], surge[0]})
+	if got := oneLine(rows.Text(prose.Printer{Width: 200})); !strings.Contains(got, "collapsed collapsed") {
+		t.Errorf("want the measured and the predicted verdict in %s", got)
 	}
 }

@@ -77,7 +77,7 @@ func (b *builder) addRanking(c *rank.Comparison) {
 	switch l := b.view.Layout; {
 	case b.model != nil:
 		s.model, s.faults = b.model, false
-		tables = []answer.Table{s.recoveries(), whole.fit(s.byRow()), s.predictionErrors()}
+		tables = []answer.Table{s.recoveries(), whole.fit(s.byRow()), predictionErrors(c, b.model)}
 	case s.faults:
 		const maxRows = 40
 		whole.most.rows = maxRows

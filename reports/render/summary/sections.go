@@ -49,10 +49,10 @@ func AllValues(v *rank.View) (heading string, tables []answer.Table) {
 
 // PredictionErrors returns the errors of each metric over all rows, and the prediction of each row.
 func PredictionErrors(by rank.By, measured, predicted []*result.Result) (byMetric, byRow answer.Table) {
-	c := rank.Compare(by, measured)
-	s := Page(nil).newSheet(c, &rank.View{Comparison: c})
-	s.model = rank.Compare(by, predicted)
-	return s.predictionErrors(), unlimited.fit(s.byRow())
+	c, model := rank.Compare(by, measured), rank.Compare(by, predicted)
+	s := Page(nil).newSheet(rankedPart(c), &rank.View{Comparison: c})
+	s.model = model
+	return predictionErrors(c, model), unlimited.fit(s.byRow())
 }
 
 // definitions says what the names of the rows stand for, unless they say so themselves.
