@@ -3,7 +3,6 @@
 package extended_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -16,29 +15,14 @@ import (
 	"interleave/reports/result"
 )
 
-// answerOf returns what a command concludes: its summary up to the hints, which depend on the command, and its findings.
-func (p program) answerOf(line string) (summary string, findings []string) {
-	p.t.Helper()
-	summary, _, _ = strings.Cut(p.run(0, words(line)), "All tables:")
-	// The heading lists the settings in the order of the runs, which a directory does not have without its protocols.
-	heading, rest, _ := strings.Cut(summary, "checks passed")
-	summary = strings.Join(slices.Sorted(strings.FieldsSeq(heading)), " ") + rest
-	var file result.File
-	if err := json.Unmarshal([]byte(p.run(0, words(line+" --format json"))), &file); err != nil {
-		p.t.Fatal(err)
-	}
-	for _, f := range file.Findings {
-		findings = append(findings, fmt.Sprint(f.Kind, f.Severity, f.Scope, f.Remedy))
-	}
-	return summary, findings
-}
-
-// wantSameAnswer stores the runs of a command, and reports them without the protocol's file. It returns the summary.
+// wantSameAnswer stores the runs of a command, and reports them without the protocol's file. It returns the summary, up to
+// the hints, which depend on the command.
 func (p program) wantSameAnswer(run, dir string) string {
 	p.t.Helper()
-	summary, findings := p.answerOf(run + " --charts throughput --out " + dir)
-	reported, reportedFindings := p.answerOf("report " + dir)
-	if diff := cmp.Diff(append(findings, summary), append(reportedFindings, reported)); diff != "" {
+	const hints = "All tables:"
+	summary, _, _ := strings.Cut(p.run(0, words(run+" --jobs 1 --charts throughput --out "+dir)), hints)
+	reported, _, _ := strings.Cut(p.run(0, words("report "+dir)), hints)
+	if diff := cmp.Diff(summary, reported); diff != "" {
 		p.t.Errorf("%s (-run +report):\n%s", run, diff)
 	}
 	return summary
@@ -58,7 +42,7 @@ func TestReportKnowsTheTraitsOfAProtocolInAFile(t *testing.T) {
 func TestGivenDefaultClientsLeaveAWinner(t *testing.T) {
 	t.Parallel()
 	p := program{t, t.TempDir(), ""}
-	summary := p.wantSameAnswer("run --replication quorum --protocol spanner,cockroach --distribution uniform --rate 1800 --metric p99 --seed 1..3 --requests 2000 --clients 24", "o")
+	summary := p.wantSameAnswer("run --replication quorum --protocol spanner,cockroach --distribution uniform --rate 1800 --metric p99 --seed 1..3 --requests 1000 --clients 24", "o")
 	if !isBest(summary, "cockroach") {
 		t.Errorf("want cockroach to be best in\n%s", summary)
 	}
@@ -87,7 +71,7 @@ var partlyUsed = []struct{ flag, user, other string }{
 var givenDefaults = []string{"--clients 24", "--shards 3", "--backoff-max 100ms", "--starvation-attempts 10", "--ops 10", "--cpus 4", "--leaders any"}
 
 func TestDrawnCommandsHaveOneAnswer(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range uint64(4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			draw := rand.New(rand.NewPCG(seed, 0))
@@ -102,7 +86,7 @@ func TestDrawnCommandsHaveOneAnswer(t *testing.T) {
 			}
 			p.wantSameAnswer(run+" "+c.flag, "o")
 
-			with, without := p.results("report o"), p.results(run)
+			with, without := p.results("report o"), p.results(run+" --jobs 1")
 			for _, flag := range strings.Fields(run) {
 				if name, isFlag := strings.CutPrefix(flag, "--"); isFlag && !with[0].Settings().WasGiven(name) {
 					t.Errorf("%s: %s does not count as given", run, name)

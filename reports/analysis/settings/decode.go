@@ -75,9 +75,11 @@ func (v *Values) addImplied(fixed map[string]string) {
 		if _, stated := v.spec.text[row.Name]; stated || fixed[row.Name] != "" {
 			continue
 		}
+		// Unused tells whether a setting with requirements is absent because it has its default.
+		mayHaveDefault := row.ImpliesDefault() || row.Requires != nil
 		if row.IfAbsent != "" {
 			v.spec.text[row.Name] = row.IfAbsent
-		} else if row.ImpliesDefault() && !slices.Contains(v.Unused, row.Name) {
+		} else if mayHaveDefault && !slices.Contains(v.Unused, row.Name) {
 			v.spec.text[row.Name] = row.Default
 		}
 	}

@@ -23,7 +23,7 @@ func TestAbsentSettings(t *testing.T) {
 		Spec:  ParseSpec([]byte(`{"later":1,"clients":"a later syntax"}`)),
 		Fixed: map[string]string{"read-path": "read-index"}, Record: Record{Unused: []string{"log-writes"}},
 	})
-	for name, want := range map[string]string{"later": "1", "log-batch": "64", "cpu-message": "0s", "read-path": "", "log-writes": ""} {
+	for name, want := range map[string]string{"later": "1", "log-batch": "64", "max-open": "10000", "cpu-message": "0s", "read-path": "", "log-writes": ""} {
 		if got := v.Text(name); got != want {
 			t.Errorf("%s is %q, want %q", name, got, want)
 		}

@@ -20,7 +20,7 @@ type CSVRun struct {
 	heads, cells []string
 }
 
-// ReadRuns returns the runs of the named rows in a file of WriteCSV, as far as that is readable.
+// ReadRuns returns the runs in a file of WriteCSV, as far as that is readable.
 func ReadRuns(file io.Reader) (runs []CSVRun) {
 	in := csv.NewReader(file)
 	heads, _ := in.Read()
@@ -34,9 +34,8 @@ func ReadRuns(file io.Reader) (runs []CSVRun) {
 		if cell(columnKind) != rowRun || cell(columnClass) != metric.All || cell(columnMetric) != result.ThroughputMetric.Name {
 			continue
 		}
-		position, errPosition := strconv.Atoi(cell(RowColumns[1]))
-		throughput, errValue := strconv.ParseFloat(cell(columnValue), 64)
-		if errPosition == nil && errValue == nil {
+		position, _ := strconv.Atoi(cell(RowColumns[1])) // It is 0 for a run without a named row.
+		if throughput, err := strconv.ParseFloat(cell(columnValue), 64); err == nil {
 			runs = append(runs, CSVRun{cell(RowColumns[0]), position, throughput, heads, cells})
 		}
 	}

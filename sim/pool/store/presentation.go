@@ -22,7 +22,7 @@ import (
 // an empty one if dir has none.
 //
 // This program cannot expand every spec: a protocol may be in a file that is not loaded, or another release may have
-// written it. DataFile then says which row each run has.
+// written it. DataFile then says which row each run has, and in which order the runs were.
 func Present(dir string, results []*result.Result, log io.Writer) ([]*result.Result, *spec.Spec) {
 	if s := SpecIn(dir); s != nil {
 		hasRules := slices.ContainsFunc(settingtable.SweepRules, func(name string) bool { return s.Texts(name) != nil })
@@ -45,12 +45,33 @@ func Present(dir string, results []*result.Result, log io.Writer) ([]*result.Res
 	}
 	if rows != nil {
 		results = inRowsOfData(dir, rows, results)
+	} else {
+		sortAsInData(dir, results)
 	}
 	if rows != nil && !namedrows.Any(results) {
 		fmt.Fprintf(log, "simulate: note: %s has no %s yet, so its rows have no names: finish its runs, or add --%s FILE\n",
 			input.Printable(dir), DataFile, protofile.Flag)
 	}
 	return results, s
+}
+
+// sortAsInData puts the results in the order of DataFile. Those that it lacks come last.
+func sortAsInData(dir string, results []*result.Result) {
+	text, _ := ReadBytes(filepath.Join(dir, DataFile)) // An unfinished directory has none.
+	lines := export.ReadRuns(bytes.NewReader(text))
+	withThroughput := map[float64][]int{} // the indexes of lines
+	for i, line := range lines {
+		withThroughput[line.Throughput] = append(withThroughput[line.Throughput], i)
+	}
+	place := func(r *result.Result) int {
+		for _, i := range withThroughput[r.Throughput] {
+			if lines[i].Describes(r) {
+				return i
+			}
+		}
+		return len(lines)
+	}
+	slices.SortStableFunc(results, func(a, b *result.Result) int { return place(a) - place(b) })
 }
 
 // inRowsOfData gives each result the row that it has in DataFile, and returns the results in the order of that file. rows
