@@ -32,7 +32,7 @@ var sharedWithCluster = []string{
 	"txnproto/engine/commitpath", "txnproto/engine/execmode", "txnproto/engine/clienthook", // what their declarations mean
 	"nodes/storage", "nodes/storage/codec",
 	isolationChecker, dataChecker, "reports/analysis/checklist",
-	"reports/result", "reports/analysis/collect", "reports/analysis/runset", "reports/analysis/backlog",
+	"reports/result", "reports/result/note", "reports/finding", "reports/analysis/collect", "reports/analysis/runset", "reports/analysis/backlog",
 }
 
 // sharedClientNames are all that it may use of the simulated clients: the records of the statistics, the retry policy,
@@ -71,7 +71,7 @@ func againstIndependence(from, to string) string {
 		return "nodes and workloads know neither the clients nor the isolation checker"
 	case devices.holds(from) && devices.holds(to):
 		return "the devices do not depend on each other"
-	case (analysis.holds(from) || from == "reports/result") && (renderers.holds(to) || to == "reports"):
+	case (analysis.holds(from) || from == "reports/result" || from == findingTable) && (renderers.holds(to) || to == "reports"):
 		return "results and their analysis do not depend on their rendering"
 	case loadSearches.holds(from) && (renderers.holds(to) || to == "reports"):
 		return "a search for a load returns typed values, which the command renders"
