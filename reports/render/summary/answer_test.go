@@ -157,15 +157,15 @@ func TestOnlyNegligibleDifferencesAreMarkedAsTied(t *testing.T) {
 	}
 }
 
-func TestRunsWithoutASweptSettingAreLabelledAndRanked(t *testing.T) {
+func TestRunsWithoutASweptSettingAreRankedAtEachValue(t *testing.T) {
 	rows := func(protocol string, immediate float64) []*result.Result {
 		return append(curve(protocol, `"retry":"exponential","backoff":"%dms"`, 400, 500),
 			fake.WithMetrics(protocol, `"retry":"immediate"`, 1, [4]float64{immediate, 0.1, 1e7, 0}, 0.01))
 	}
 	for want, runs := range map[string][]*result.Result{ // order: independent cases
 		"occ retry=immediate 900/s – – occ retry=exponential 500/s 4ms": rows("occ", 900),
-		"no backoff occ retry=immediate":                                rows("occ", 900),
-		"protocol 2ms 4ms n/a":                                          slices.Concat(rows("occ", 900), rows("2pl", 800)),
+		"backoff 4ms occ retry=immediate 900/s":                         rows("occ", 900),
+		"occ retry=immediate best 900 best 900":                         slices.Concat(rows("occ", 900), rows("2pl", 800)),
 	} {
 		if got := summaryOf(t, runs...); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 			t.Errorf("no %q in:\n%s", want, got)
