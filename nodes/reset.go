@@ -42,7 +42,7 @@ func (n *Node) refuse(m *wire.Message) {
 	}
 }
 
-// resetClient sends a reset to a client's end of the messages for shard; see transport.siteOf.
+// resetClient sends a reset to a client's end of the messages for shard; see clientSites.endOf.
 func (n *Node) resetClient(client txnproto.ClientID, shard txnproto.ShardID) {
 	m := n.newReset()
 	m.Tx.Client, m.Shard = client, shard

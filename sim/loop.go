@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"math"
-	"strings"
 	"time"
 
 	"interleave/internal/base/message"
@@ -238,8 +237,7 @@ func (r *run) reportFinalState() {
 	r.result.Digest = r.collector.Digest()
 }
 
-// noteWorkload adds the workload's notes on the final state. A built-in workload reports facts, and one of another module
-// may report text through the method Left. That text takes precedence, because such a workload may embed a built-in one.
+// noteWorkload adds the workload's notes on the final state.
 func (r *run) noteWorkload() {
 	var notes []note.Note
 	if w, ok := r.workload.(interface {
@@ -260,16 +258,8 @@ func (r *run) noteWorkload() {
 			notes = append(notes, finding.Note(finding.JobsPending, note.Args{Count: open, Total: total}))
 		}
 	}
-	if w, ok := r.workload.(interface {
-		Left(final txnproto.View) string
-	}); ok {
-		var texts []string
-		for line := range strings.Lines(w.Left(r.cluster.View())) {
-			texts = append(texts, strings.TrimSpace(line))
-		}
-		notes = note.Match(texts, notes, r.spec.Protocol)
-	}
-	if r.result.AddNotes(notes...); drifts(r.workload, r.spec.Rate > 0) {
+	r.result.AddNotes(notes...)
+	if drifts(r.workload, r.spec.Rate > 0) {
 		r.result.AddNotes(finding.Note(finding.WorkloadDrifts, note.Args{}))
 	}
 }

@@ -539,7 +539,7 @@ var PlacedByOrder = define("placed-by-order", row{category: note.Placement, note
 	return message.Sprintf("placed by the order of zones: %s in %v (%v)", a.Subject, a.Detail, message.Setting(a.Setting))
 }})
 
-// Other is a note of which only the text is known, such as one from a workload of another module. If the text
+// Other is a note of which only the text is known, as in a result of an early version. If the text
 // begins with the prefix of a category, the note has that category.
 var Other = define("other", row{category: note.Remark, note: detail("")})
 

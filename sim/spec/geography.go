@@ -61,7 +61,8 @@ func (geo Geography) Zones() (*zones.Layout, error) {
 		l.RoundTrip = roundTrips(&net)
 	}
 	is := func(keyword string) bool { return r.Leaders == keyword && !slices.Contains(l.Names, keyword) }
-	if l.IgnoreZones = is(byNode); !l.IgnoreZones && !is(nearClients) && namesZones(r.Leaders) {
+	l.IgnoreZones = is(byNode)
+	if !l.IgnoreZones && !is(nearClients) && namesZones(r.Leaders) {
 		if l.Leaders, err = findZones("leaders", zones.ParseList(r.Leaders), l.Names); err != nil {
 			return nil, err
 		}

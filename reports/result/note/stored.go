@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// This file reads the notes of earlier releases, and the text of other modules. It is the only code that inspects wording.
+// This file reads the notes of earlier releases. It is the only code that inspects wording.
 
 // successors maps each retired kind to the one that has replaced it.
 var successors = map[Kind]Kind{
@@ -52,8 +52,8 @@ var storedPrefixes = []struct {
 	{"warning: ", "other", Warning},
 }
 
-// Decode recovers what reports need to know from a note that has only its text: one that an older
-// release stored, or that another module wrote. The note keeps that text. protocol is the run's.
+// Decode recovers what reports need to know from a note that an earlier release stored as text. The note keeps that
+// text. protocol is the run's.
 func Decode(text, protocol string) Note {
 	if slices.Contains(unevenDefaults, text) {
 		return Note{Kind: "uneven-default", Category: Bias, Text: text}
