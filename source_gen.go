@@ -121,7 +121,7 @@ import "embed"
 //go:embed reports/finding/*[^_]????.go reports/finding/*[^t].go
 //go:embed reports/internal/details/*[^_]????.go reports/internal/details/*[^t].go
 //go:embed reports/internal/diagram/*[^_]????.go reports/internal/diagram/*[^t].go reports/internal/diagram/font.go
-//go:embed reports/render/answer/*[^_]????.go reports/render/answer/*[^t].go reports/render/answer/part.go
+//go:embed reports/render/answer/*[^_]????.go reports/render/answer/*[^t].go reports/render/answer/part.go reports/render/answer/text.go
 //go:embed reports/render/caltext/*[^_]????.go
 //go:embed reports/render/caption/*[^_]????.go reports/render/caption/*[^t].go
 //go:embed reports/render/changes/*[^_]????.go reports/render/changes/*[^t].go reports/render/changes/text.go
