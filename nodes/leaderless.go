@@ -16,8 +16,8 @@ import (
 // placement of rows needs no change. The clients know only these numbers. The protocol's own messages name a copy, and
 // travel on reliable connections.
 type toReplicas struct {
-	c     *Cluster
-	nodes [][]txnproto.NodeID // the result of groups
+	c            *Cluster
+	replicaNodes [][]txnproto.NodeID // the result of groups
 }
 
 // splitIntoCopies makes each replica a shard of its own.
@@ -33,17 +33,17 @@ func (cfg *Config) splitIntoCopies() {
 // newToReplicas also opens the connections. REQUIRES: the configuration has been split into copies.
 func newToReplicas(c *Cluster) routing {
 	g := c.cfg.Geography
-	t := &toReplicas{c: c, nodes: make([][]txnproto.NodeID, g.Partitions)}
-	for shard := range t.nodes {
+	t := &toReplicas{c: c, replicaNodes: make([][]txnproto.NodeID, g.Partitions)}
+	for shard := range t.replicaNodes {
 		for _, s := range g.Copies(shard) {
-			t.nodes[shard] = append(t.nodes[shard], c.replicas[s][0])
+			t.replicaNodes[shard] = append(t.replicaNodes[shard], c.replicas[s][0])
 		}
 	}
 	c.net.connections = newConnections(c)
 	return t
 }
 
-func (t *toReplicas) groups() [][]txnproto.NodeID { return t.nodes }
+func (t *toReplicas) groups() [][]txnproto.NodeID { return t.replicaNodes }
 
 // fromClient finds the node of a message that names a copy, and the copy of a message that names a shard and a node.
 func (t *toReplicas) fromClient(m *wire.Message) {
@@ -55,11 +55,12 @@ func (t *toReplicas) fromClient(m *wire.Message) {
 		m.Node = c.replicas[m.Shard][0]
 		return
 	}
-	replica := slices.Index(t.nodes[m.Shard], m.Node)
+	replica := slices.Index(t.replicaNodes[m.Shard], m.Node)
 	if replica < 0 { // a keepalive, which only asks whether the node is up
 		return
 	}
 	m.Shard = c.cfg.Geography.Shard(commit.Region(replica), int(m.Shard))
+	// The client knows only the term of the first copy, whereas each copy has its own.
 	if l := c.serving[m.Shard]; l != nil && m.LeaderTerm != 0 {
 		m.LeaderTerm = uint32(l.term)
 	}
@@ -86,17 +87,17 @@ func (t *toReplicas) awaitsLeader(s txnproto.ShardID) bool {
 // lacksMajority reports whether a shard has lost half of its replicas or more.
 func (t *toReplicas) lacksMajority(shard txnproto.ShardID) bool {
 	running := 0
-	for _, n := range t.nodes[shard] {
+	for _, n := range t.replicaNodes[shard] {
 		if !t.c.nodes[n].hw.Down {
 			running++
 		}
 	}
-	return running <= len(t.nodes[shard])/2
+	return running <= len(t.replicaNodes[shard])/2
 }
 
 func (t *toReplicas) unavailable() string {
 	affected := func(s txnproto.ShardID) bool { return t.lacksMajority(s) || t.awaitsLeader(s) }
-	return describeShards(len(t.nodes), affected, "without a majority of running replicas")
+	return describeShards(len(t.replicaNodes), affected, "without a majority of running replicas")
 }
 
 func (t *toReplicas) runningCopy(s txnproto.ShardID) txnproto.ShardID {
@@ -130,5 +131,5 @@ func (l *leadership) RoundTrip(a, b txnproto.ShardID) time.Duration {
 	return net.Config().RoundTrip(net.Zone(from), net.Zone(to))
 }
 
-// ClientStats returns the counters of the clients' drivers.
+// ClientStats returns the counters to which the clients' drivers add. They share those of shard 0.
 func (c *Cluster) ClientStats() *txnproto.ControlStats { return c.shared.Stats(0) }

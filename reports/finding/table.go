@@ -133,7 +133,8 @@ var (
 		severe: func(c Caveat, in Context) bool {
 			// With deadlines, giving up is intended, and goodput counts it.
 			withoutDeadlines := in.Runs != nil && !result.HasDeadlines(in.Runs...)
-			return c.Group == "" && c.Value > 0.5 && withoutDeadlines || in.Bias.Has(outcome.FailedRequests)
+			mostGivenUp := c.Group == "" && c.Value > 0.5 && withoutDeadlines
+			return mostGivenUp || in.Bias.Has(outcome.FailedRequests)
 		},
 		ifSevere: Lead | HighRate,
 	})
@@ -319,15 +320,19 @@ var (
 
 // Notes on the length and the steady state of the measurement.
 var (
+	// WarmupBeforeStart says that the measurement began before all clients had started.
 	WarmupBeforeStart = define("warmup-before-start", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the warm-up of %s ends before all clients have started, which takes %s%v", rounded(a.Duration), units.Duration(a.Limit), use(a))
 	}})
+	// NothingCommitted says that no request committed in the measurement window.
 	NothingCommitted = define("nothing-committed", row{category: note.Remark, invalidates: ownAnswers, note: func(a fields) message.Message {
 		return message.Sprintf("no request committed in the window, so latency is not reported%v", use(a))
 	}})
+	// RareClass names a transaction class with too few requests in the measurement window.
 	RareClass = define("rare-class", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the measurement window is too short for class %s (requests: %d)%v", a.Subject, a.Count, use(a))
 	}})
+	// PrecisionMissed says that the run ended before the confidence interval of throughput was as narrow as requested.
 	PrecisionMissed = define("precision-missed", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the 95%% confidence interval of throughput did not narrow to ±%s%%%v",
 			strconv.FormatFloat(float64(100*a.Share), 'g', 3, 64), use(a))
@@ -336,6 +341,7 @@ var (
 	ArrivalsRejected = define("arrivals-rejected", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%s of the arrivals were rejected at %v, and are not counted in latency or starvation", units.Share(a.Share), a.settingValue())
 	}})
+	// NoStarvationThreshold says that no request could count as late, because the uncontended latency is unknown.
 	NoStarvationThreshold = define("no-starvation-threshold", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("no starvation threshold, since the uncontended latency is zero or could not be measured%v", use(a))
 	}})
@@ -343,14 +349,22 @@ var (
 
 // Notes on the machines of a measurement.
 var (
+	// NotReproducible says that a run on real servers gives other numbers when it is repeated.
 	NotReproducible = define("not-reproducible", row{category: note.Caveat, note: detail("")})
-	MachineBusy     = define("machine-busy", row{category: note.Bottleneck, note: bottleneck("busy CPUs slowed the real cluster", "clients", "network")})
-	TimersLate      = define("timers-late", row{category: note.Bottleneck, note: bottleneck("late timers lengthened the added delays", "network", "fsync")})
-	ProbeSlowed     = define("probe-slowed", row{category: note.Warning, note: fixed("warning: the machine was slower during a probe than during some runs; measure again")})
-	DiskSlowed      = define("disk-slowed", row{category: note.Bottleneck, note: bottleneck("the real disk was slower than with one client", "fsync")})
-	ArrivalsLate    = define("arrivals-late", row{category: note.Warning, note: fixed("warning: the clients could not keep up with the arrivals, and latency includes their delay")})
-	FitInterrupted  = define("fit-interrupted", row{category: note.Warning, note: fixed("warning: the fit was interrupted, so the predictions rest on one slice of the probes")})
-	OtherPrograms   = define("other-programs", row{category: note.Warning, note: fixed("warning: other programs took much of the CPU time; measure again on an idle machine")})
+	// MachineBusy says that busy CPUs slowed the real cluster.
+	MachineBusy = define("machine-busy", row{category: note.Bottleneck, note: bottleneck("busy CPUs slowed the real cluster", "clients", "network")})
+	// TimersLate says that the added network and disk delays of a measurement were longer than intended.
+	TimersLate = define("timers-late", row{category: note.Bottleneck, note: bottleneck("late timers lengthened the added delays", "network", "fsync")})
+	// ProbeSlowed says that the machine was slower while its costs were fitted than during some runs.
+	ProbeSlowed = define("probe-slowed", row{category: note.Warning, note: fixed("warning: the machine was slower during a probe than during some runs; measure again")})
+	// DiskSlowed says that the real disk was slower under load than with one client.
+	DiskSlowed = define("disk-slowed", row{category: note.Bottleneck, note: bottleneck("the real disk was slower than with one client", "fsync")})
+	// ArrivalsLate says that the real clients sent their requests later than planned.
+	ArrivalsLate = define("arrivals-late", row{category: note.Warning, note: fixed("warning: the clients could not keep up with the arrivals, and latency includes their delay")})
+	// FitInterrupted says that the costs were fitted to only one slice of the probes.
+	FitInterrupted = define("fit-interrupted", row{category: note.Warning, note: fixed("warning: the fit was interrupted, so the predictions rest on one slice of the probes")})
+	// OtherPrograms says that other programs took much of the CPU time during a measurement.
+	OtherPrograms = define("other-programs", row{category: note.Warning, note: fixed("warning: other programs took much of the CPU time; measure again on an idle machine")})
 	// SliceDisturbed names a slice of a measured run that was much slower than the others.
 	SliceDisturbed = define("slice-disturbed", row{category: note.Warning, note: func(a fields) message.Message {
 		return message.Sprintf("warning: slice %d of %d of %s had only %s of the others' throughput", a.Count, a.Total, a.Subject, units.Share(a.Share))
@@ -367,36 +381,44 @@ var (
 	BackoffCapped = define("backoff-capped", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("adaptive backoff is capped: the mean latency of %s exceeds %v", rounded(a.Duration), message.SettingValue("backoff-max", units.Duration(a.Limit)))
 	}})
+	// FixedSetting names a given setting that the protocol overrides by design.
 	FixedSetting = define("fixed-setting", row{category: note.ProtocolRemark, note: func(a fields) message.Message {
 		return message.Sprintf("%s always runs with %v", a.Protocol, a.settingValue())
 	}})
+	// WaitClauseIgnored names a clause, such as SKIP LOCKED, that the protocol cannot honour.
 	WaitClauseIgnored = define("wait-clause-ignored", row{category: note.ProtocolRemark, invalidates: ownAnswers, note: func(a fields) message.Message {
 		return message.Sprintf("%s cannot honour %s, and so runs another workload; remove that clause", a.Protocol, a.Value)
 	}})
+	// ModelInexact says that hashicorp/raft executed the run, because its model does not cover it.
 	ModelInexact = define("model-inexact", row{category: note.Remark, note: fixed("hashicorp/raft executed this run, because a follower needed a snapshot, which quorum does not model")})
-	// SettingIgnored has a setting, or as its subject a think time of the workload.
+	// SettingIgnored says that a setting has no effect. If that concerns a think time of the workload, the subject names it instead.
 	SettingIgnored = define("setting-ignored", row{category: note.Ignored, note: func(a fields) message.Message {
 		if a.Subject != "" {
 			return message.Sprintf("ignored: %s has no effect %v", a.Subject, a.Detail)
 		}
 		return message.Sprintf("ignored: %v has no effect %v", message.Setting(names.Shown(a.Setting)), a.Detail)
 	}})
+	// HotSetStatic says that the run was too short for its hot set to move.
 	HotSetStatic = define("hot-set-static", row{category: note.Ignored, invalidates: allAnswers, note: fixed("ignored: the hot set never moved, because the run is shorter than the workload parameter every")})
 )
 
 // Notes on faults and clocks.
 var (
+	// FaultInWarmup names a fault that started before the measurement.
 	FaultInWarmup = define("fault-in-warmup", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%s started during the warm-up of %s, which is not measured%v", a.Subject, units.Duration(a.Limit), use(a))
 	}})
+	// FalseTimeouts counts the attempts that timed out while no fault was in effect.
 	FalseTimeouts = define("false-timeouts", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%s timed out after %s while no fault was in effect, and the results include that cost%v",
 			units.Plural(int(a.Count), "attempt"), units.Duration(a.Limit), use(a))
 	}})
+	// LeaseUnsafe names a node whose clock jumped back by more than leases allow.
 	LeaseUnsafe = define("lease-unsafe", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the clock of %s jumped back by %s, but leases are safe only below %s (%v minus %v): %v",
 			a.Subject, units.Duration(a.Duration), units.Duration(a.Limit), message.Setting("election-timeout"), message.Setting("lease"), a.Detail)
 	}})
+	// ClockBoundExceeded names a node whose clock was further off than the protocol assumes.
 	ClockBoundExceeded = define("clock-bound-exceeded", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the clock bound was exceeded: the clock of %s was off by up to %s, and %s assumes at most %s%v",
 			a.Subject, units.Time(int64(a.Duration)), a.Protocol, units.Duration(a.Limit), optional(", so ", a.Detail))
@@ -411,9 +433,11 @@ var (
 	AllowedAnomaly = define("allowed-anomaly", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%v, which %s allows%v", a.Detail, a.Subject, message.CommandLineOnly("; --fixes shows an example and compares fixes"))
 	}})
+	// UnverifiedReads counts the versions that were too old for their values to be checked.
 	UnverifiedReads = define("unverified-reads", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the values of %d versions that were read long after being overwritten were not checked", a.Count)
 	}})
+	// LeakedRecord names a record that the commit protocol still keeps after all commits have ended.
 	LeakedRecord = define("leaked-record", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("leak: %s after all commits have ended; the commit protocol must call Forget", a.Detail)
 	}})
@@ -421,6 +445,7 @@ var (
 
 // Notes on what the protocol and the workload model.
 var (
+	// JobsPending counts the jobs of a queue that no worker had finished when the run ended.
 	JobsPending = define("jobs-pending", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%d of %d jobs were still pending when the run ended", a.Count, a.Total)
 	}})
@@ -442,9 +467,12 @@ var (
 		}
 		return message.Sprintf("async: losing a region would lose up to %s of %s, up to %s old", units.Plural(int(a.Count), "commit"), a.Protocol, units.Duration(a.Duration.Round(time.Millisecond)))
 	}})
+	// ModelledServer names the server that the protocol innodb models.
 	ModelledServer = define("modelled-server", row{category: note.Server, note: detail("innodb models ")})
+	// Reconnaissance says that transactions made extra reads to find the keys that they must declare.
 	Reconnaissance = define("reconnaissance", row{category: note.Remark, note: fixed("some keys depend on the data, so transactions first find them with extra reads (reconnaissance)")})
-	// DesignDeparture names a difference between the protocol and its published design. It may have an effect and a share.
+	// DesignDeparture names a difference between the protocol and its published design. If they are known, its effect is the
+	// direction in which that moves the result, and its share is the part of the latency that it concerns.
 	DesignDeparture = define("design-departure", row{
 		category: note.Departure,
 		matters:  func(n note.Note, in Context) bool { return in.ranked() && in.ChangesWinner(n) },
@@ -463,6 +491,7 @@ var (
 	LostMethods = define("lost-methods", row{category: note.Warning, note: func(a fields) message.Message {
 		return message.Sprintf("warning: %s hides methods of the controller that it embeds (%v); embed txnproto.Wrapper to keep them", a.Protocol, a.Detail)
 	}})
+	// ReplacesBuiltIn names a part from another module that has the name of a built-in one.
 	ReplacesBuiltIn = define("replaces-built-in", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("%s from %s replaces the built-in of that name", a.Subject, a.Detail)
 	}})
@@ -485,21 +514,33 @@ var (
 	StageSaturated = define("stage-saturated", row{category: note.Bottleneck, note: func(a fields) message.Message {
 		return bottleneck("a shard's single-threaded "+a.Subject+" is saturated", a.Setting)(a)
 	}})
-	LogDiskSaturated   = define("log-disk-saturated", row{category: note.Bottleneck, note: bottleneck("a log disk's bandwidth is saturated", "disk-bandwidth")})
-	DataDiskSaturated  = define("data-disk-saturated", row{category: note.Bottleneck, note: bottleneck("a data disk is saturated", "data-disks", "page-io")})
-	LinkSaturated      = define("link-saturated", row{category: note.Bottleneck, note: bottleneck("a network link is saturated", "bandwidth")})
-	LatchSaturated     = define("latch-saturated", row{category: note.Bottleneck, note: bottleneck("the latch of a hot row is saturated", "latch")})
-	FsyncBound         = define("fsync-bound", row{category: note.Bottleneck, note: bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync")})
-	LogCPUBound        = define("log-cpu-bound", row{category: note.Bottleneck, note: bottleneck("log writes are nearly all of the latency, and mostly CPU time", "cpu-log")})
-	LogBatchesFull     = define("log-batches-full", row{category: note.Bottleneck, note: bottleneck("a shard's log has more entries than fit into a sync", "log-batch")})
-	LogPipelineFull    = define("log-pipeline-full", row{category: note.Bottleneck, note: bottleneck("a leader's pipeline to its followers is full", "rpcs-in-flight")})
-	LogWritesBlock     = define("log-writes-block", row{category: note.Bottleneck, note: bottleneck("requests queue at followers, which sync one at a time", "log-writes")})
-	AdmissionDeferred  = define("admission-deferred", row{category: note.Bottleneck, note: fixed("bottleneck: the admission policy defers requests")})
+	// LogDiskSaturated says that a log disk's bandwidth limits throughput.
+	LogDiskSaturated = define("log-disk-saturated", row{category: note.Bottleneck, note: bottleneck("a log disk's bandwidth is saturated", "disk-bandwidth")})
+	// DataDiskSaturated says that a data disk limits throughput.
+	DataDiskSaturated = define("data-disk-saturated", row{category: note.Bottleneck, note: bottleneck("a data disk is saturated", "data-disks", "page-io")})
+	// LinkSaturated says that a network link's bandwidth limits throughput.
+	LinkSaturated = define("link-saturated", row{category: note.Bottleneck, note: bottleneck("a network link is saturated", "bandwidth")})
+	// LatchSaturated says that the latch of a hot row limits throughput.
+	LatchSaturated = define("latch-saturated", row{category: note.Bottleneck, note: bottleneck("the latch of a hot row is saturated", "latch")})
+	// FsyncBound says that the latency of a log disk's fsync limits throughput.
+	FsyncBound = define("fsync-bound", row{category: note.Bottleneck, note: bottleneck("a log disk is always busy, and its fsync is nearly all of the latency", "fsync")})
+	// LogCPUBound says that the CPU time of log writes limits throughput.
+	LogCPUBound = define("log-cpu-bound", row{category: note.Bottleneck, note: bottleneck("log writes are nearly all of the latency, and mostly CPU time", "cpu-log")})
+	// LogBatchesFull says that the size of a batch of log entries limits throughput.
+	LogBatchesFull = define("log-batches-full", row{category: note.Bottleneck, note: bottleneck("a shard's log has more entries than fit into a sync", "log-batch")})
+	// LogPipelineFull says that the limit on a leader's outstanding messages to a follower limits throughput.
+	LogPipelineFull = define("log-pipeline-full", row{category: note.Bottleneck, note: bottleneck("a leader's pipeline to its followers is full", "rpcs-in-flight")})
+	// LogWritesBlock says that requests wait for followers that are blocked in a sync.
+	LogWritesBlock = define("log-writes-block", row{category: note.Bottleneck, note: bottleneck("requests queue at followers, which sync one at a time", "log-writes")})
+	// AdmissionDeferred says that the admission policy holds requests back.
+	AdmissionDeferred = define("admission-deferred", row{category: note.Bottleneck, note: fixed("bottleneck: the admission policy defers requests")})
+	// AdmissionSaturated says that the multiprogramming limit holds requests back.
 	AdmissionSaturated = define("admission-saturated", row{
 		category: note.Bottleneck, note: bottleneck("the admission limit is saturated", "mpl"),
 		// A sweep of the limit shows what it costs.
 		matters: func(_ note.Note, in Context) bool { return !slices.Contains(in.Swept, "mpl") },
 	})
+	// EpochBound says that requests mostly wait for the end of the sequencer's epoch.
 	EpochBound = define("epoch-bound", row{category: note.Bottleneck, note: func(a fields) message.Message {
 		return message.Sprintf("bottleneck: requests wait for the sequencer's epoch (%v)", message.SettingValue("param", a.Protocol+".epoch"))
 	}})
@@ -512,9 +553,11 @@ var (
 		return message.Sprintf("bias: some of the %d zones have clients but no node (%v covers all)",
 			a.Total, message.SettingValue("nodes", strconv.FormatUint(a.Total, 10)))
 	}})
+	// ZonesWithoutClients names the client zones that got no client.
 	ZonesWithoutClients = define("zones-without-clients", row{category: note.Bias, note: func(a fields) message.Message {
 		return message.Sprintf("bias: too few clients for %v, so there are none in %v%v", message.Setting("client-zones"), a.Detail, use(a))
 	}})
+	// AwaitsRetries says that the protocol makes all transactions wait while an aborted one backs off.
 	AwaitsRetries = define("awaits-retries", row{category: note.Bias, note: func(a fields) message.Message {
 		return message.Sprintf("bias: all transactions wait for each retry%v", use(a))
 	}})
@@ -522,15 +565,21 @@ var (
 	ShortBackoff = define("short-backoff", row{category: note.Bias, note: func(a fields) message.Message {
 		return message.Sprintf("bias: retries abort each other, and %v", BackoffAdvice(a.Args))
 	}})
-	WorkloadDrifts         = define("workload-drifts", row{category: note.Bias, note: fixed("bias: results depend on run length (the workload drifts); CIs do not cover that")})
-	PrioritiesIgnored      = define("priorities-ignored", row{category: note.Bias, invalidates: ownAnswers, note: fixed("bias: priorities have no effect")})
+	// WorkloadDrifts says that the workload changes as it runs, so that results depend on the length of the run.
+	WorkloadDrifts = define("workload-drifts", row{category: note.Bias, note: fixed("bias: results depend on run length (the workload drifts); CIs do not cover that")})
+	// PrioritiesIgnored says that neither the protocol nor an admission queue uses the given priorities.
+	PrioritiesIgnored = define("priorities-ignored", row{category: note.Bias, invalidates: ownAnswers, note: fixed("bias: priorities have no effect")})
+	// QueueIgnoresPriorities says that requests wait in an admission queue that serves them by arrival.
 	QueueIgnoresPriorities = define("queue-ignores-priorities", row{category: note.Bias, note: func(a fields) message.Message {
 		return message.Sprintf("bias: the admission queue ignores priorities%v", use(a))
 	}})
+	// NoKeyHints names a policy that asks for key hints, which the workload does not give.
 	NoKeyHints = define("no-key-hints", row{category: note.Bias, note: func(a fields) message.Message {
 		return message.Sprintf("bias: the policy %s asks for key hints, and the workload gives none", a.Subject)
 	}})
+	// RetriesWithoutHints says that a policy has no key hints for a retry that draws new keys.
 	RetriesWithoutHints = define("retries-without-hints", row{category: note.Bias, note: fixed("bias: a retry with new keys has no key hints")})
+	// NoCongestionControl says that throughput may be too high, because lost packets do not slow their senders.
 	NoCongestionControl = define("no-congestion-control", row{category: note.Bias, note: fixed("bias: congestion control is not modelled, so throughput may be too high")})
 )
 

@@ -188,7 +188,7 @@ func (f *File) missingCommands() []string {
 	return nil
 }
 
-// deriveRecord reconstructs the record of a result that has none, as all have before release 0.13. It infers the request
+// deriveRecord reconstructs the record of a result from before release 0.13, which stored none. It infers the request
 // from the command, and the rest from the spec and from formerProtocols. No other code infers any of this.
 func deriveRecord(r *Result, spec *settings.Spec) settings.Record {
 	run := formerRun{r, spec, cmp.Or(r.Execution, &Execution{})}
@@ -278,8 +278,8 @@ func (r formerRun) request() (request settings.Request) {
 // protocol returns what is known about the run's protocol. One from another module is taken for a copy of calvin if it
 // predeclares its keys. That errs on the safe side: runs that differ in a setting which counts as used are never merged.
 func (r formerRun) protocol() formerProtocol {
-	p, isBuiltin := formerProtocols[r.spec.Text("protocol")]
-	if !isBuiltin && r.ProtocolFile == nil && r.execution.Predeclared {
+	p, hasTraits := formerProtocols[r.spec.Text("protocol")]
+	if !hasTraits && r.ProtocolFile == nil && r.execution.Predeclared {
 		return formerProtocols["calvin"]
 	}
 	return p

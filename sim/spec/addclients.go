@@ -31,19 +31,36 @@ func addClientsField() Field {
 	}, func(r *Run) *bool { return &r.AddClients })
 }
 
-// AddsClients reports whether Clients is a minimum, which sim.Run raises while it is the bottleneck. Changing Clients
-// disables that.
-func (r *Run) AddsClients() bool { return r.AddClients && r.Rate > 0 && hasDefaultClients(r) }
+// AddsClients reports whether Clients is a minimum, which sim.Run raises while it is the bottleneck. Assigning another
+// number to Clients disables that.
+func (r *Run) AddsClients() bool { return r.AddClients && r.Rate > 0 && mayAddClients(r) }
 
-func hasDefaultClients(r *Run) bool {
+// mayAddClients reports whether the number of clients is the default, or was given together with add-clients.
+func mayAddClients(r *Run) bool {
 	givesClients := func(p phase) bool { return p.get("clients") != "" }
-	byDefault := cmp.Or(regionalDefault(r, "clients"), strconv.Itoa(baseClients))
-	return strconv.Itoa(r.Clients) == byDefault && !slices.ContainsFunc(r.phases.list, givesClients)
+	isMinimum := hasDefaultClients(r) || r.Clients == r.minClients
+	return isMinimum && !slices.ContainsFunc(r.phases.list, givesClients)
 }
 
-// chooseAddClients sets add-clients in a run whose load is chosen. A number that the spec gives is kept even if it equals
-// the default.
+func hasDefaultClients(r *Run) bool {
+	return strconv.Itoa(r.Clients) == cmp.Or(regionalDefault(r, "clients"), strconv.Itoa(baseClients))
+}
+
+// takeClientsAsMinimum is called if add-clients was given, so that it applies to any number of clients.
+func takeClientsAsMinimum(r *Run) {
+	r.minClients = 0
+	if r.AddClients && !hasDefaultClients(r) {
+		r.minClients = r.Clients
+	}
+}
+
+// chooseAddClients sets add-clients in a run whose load is chosen. Unless the spec gives add-clients, a number that it
+// gives is kept even if it equals the default.
 func (d defaults) chooseAddClients(r *Run) {
 	d.setAgain(addClientsName, r)
-	r.AddClients = r.AddsClients() && (d.given.has(addClientsName) || !d.given.has("clients"))
+	isGiven := d.given.has(addClientsName)
+	if isGiven {
+		takeClientsAsMinimum(r)
+	}
+	r.AddClients = r.AddsClients() && (isGiven || !d.given.has("clients"))
 }

@@ -34,7 +34,7 @@ func checkCompatibility(r *Run) error {
 	if !ok {
 		return nil // the validator reports the unknown protocol
 	}
-	c := compatibility{r, p, r.Design().controller()}
+	c := compatibility{r, p, r.Design().adaptedProtocol()}
 	if err := c.checkCommit(); err != nil {
 		return err
 	}

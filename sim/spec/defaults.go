@@ -282,7 +282,7 @@ func (f *Field) commonDefaultIn(r *Run) string {
 			return units.Duration(w)
 		}
 	case addClientsName:
-		return strconv.FormatBool(r.Rate > 0 && hasDefaultClients(r))
+		return strconv.FormatBool(r.Rate > 0 && hasDefaultClients(r) && mayAddClients(r))
 	case starvationRuleName:
 		return defaultStarvationRule(r)
 	case "clock-skew":

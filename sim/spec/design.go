@@ -17,8 +17,8 @@ import (
 )
 
 // Design describes how a run executes its transactions: its protocol, as adapted to its parameters, together with its
-// commit protocol and its paths for reads and writes. It reads the run whenever it is asked, but keeps the protocol that
-// the run had when Run.Design returned it.
+// commit protocol and its paths for reads and writes. It reads the run whenever it is asked, and becomes invalid if the
+// run's protocol changes.
 type Design struct {
 	run *Run
 	// protocol is nil if the run's protocol is not registered, which Validate reports.
@@ -39,12 +39,12 @@ func (d Design) AtomicCommit() *commit.Protocol {
 	if p, ok := commit.Named(d.run.Commit); ok {
 		return p
 	}
-	return commitwire.DefaultProtocol(d.controller())
+	return commitwire.DefaultProtocol(d.adaptedProtocol())
 }
 
-// controller returns the concurrency control protocol as adapted to the run's parameters and write path.
+// adaptedProtocol returns the concurrency control protocol as adapted to the run's parameters and write path.
 // Invalid parameters are ignored. REQUIRES: the protocol is registered.
-func (d Design) controller() *txnproto.Protocol {
+func (d Design) adaptedProtocol() *txnproto.Protocol {
 	p := d.protocol
 	if params, err := d.Params(); err == nil {
 		p = p.Under(params)
@@ -82,7 +82,7 @@ func (d Design) FixedSettings() map[string]string {
 // Avoids returns the reason why the run's protocol or commit protocol does not incur the cost c, or "" if the
 // cost is incurred. REQUIRES: the protocol is registered.
 func (d Design) Avoids(c txnproto.Cost) string {
-	p := d.controller()
+	p := d.adaptedProtocol()
 	reason := cmp.Or(p.Avoids[c], d.AtomicCommit().Avoids[c])
 	if params, err := d.Params(); reason == "" && c == txnproto.CostCheckCPU && err == nil && p.Coarse != nil && p.Coarse(params) > 0 {
 		return "can lock many rows at once"
@@ -138,7 +138,7 @@ func (d Design) Services() []commit.ServiceType {
 // HasOracle reports whether the run gets its timestamps from a timestamp oracle. In the numbering of services,
 // the oracle comes after those that Services returns.
 func (d Design) HasOracle() bool {
-	return d.protocol != nil && d.run.Timestamps == client.FromOracle && d.controller().Draws != 0
+	return d.protocol != nil && d.run.Timestamps == client.FromOracle && d.adaptedProtocol().Draws != 0
 }
 
 // Leaderless reports whether the run's protocol replaces Raft; see txnproto.Protocol.Leaderless.
@@ -162,26 +162,26 @@ func (d Design) MaxStaleness() time.Duration {
 // IsAlteredBy reports whether a change alters the design of the run's protocol, rather than an assumption under
 // which designs are compared. That is so for the protocol's parameters, unless they declare themselves assumptions,
 // for a setting whose value the protocol chooses, such as where calvin runs a transaction's logic, and for the parts of
-// a whole system, such as spanner's read path.
+// a whole system, such as spanner's read path. REQUIRES: the protocol is registered.
 func (d Design) IsAlteredBy(c Change) bool {
 	protocol := d.protocol
 	if c.Setting == "param" {
 		_, declared := policies.FindParam(d.run.Policies().Owners(), c.Param)
 		return declared != nil && !declared.Assumption
 	}
-	own := protocol.Defaults[c.Setting]
+	chosen := protocol.Defaults[c.Setting] // the protocol's own value
 	ownPart := protocol.System != nil && parts.Is(c.Setting)
 	if c.Setting == "commit" {
-		controller := d.controller()
+		controller := d.adaptedProtocol()
 		if needsNone := d.run.Logic == "node" && execmode.Of(controller).CanRunAtShards(); controller.CoordinatorLog && !needsNone {
-			own = commitwire.DefaultProtocol(controller).Name
+			chosen = commitwire.DefaultProtocol(controller).Name
 		}
 	}
 	if c.Setting == rpcsInFlightName && protocol.Defaults[logWritesName] == writesAsync {
-		own = "0" // its log has an unlimited pipeline
+		chosen = "0" // its log has an unlimited pipeline
 	}
 	f, err := fieldNamed(c.Setting)
-	return err == nil && f.usedIn(d.run) && (f.design || ownPart && c.Value != f.Default || own != "" && own != c.Value)
+	return err == nil && f.usedIn(d.run) && (f.design || ownPart && c.Value != f.Default || chosen != "" && chosen != c.Value)
 }
 
 func (d Design) supportsCopies() bool { return d.protocol != nil && commit.HasReplica(d.protocol) }
@@ -195,7 +195,7 @@ func (d Design) hasStage(cost txnproto.StageCost) bool {
 		return false
 	}
 	if p.Adapt != nil {
-		p = d.controller()
+		p = d.adaptedProtocol()
 	}
 	return slices.ContainsFunc(p.Stages, func(s txnproto.Stage) bool { return s.Cost == cost })
 }

@@ -114,7 +114,9 @@ func (geo Geography) ReportedZones() (list []string) {
 
 // hasHomes reports whether the run has home regions. Its workload is then told where they are, and its result
 // distinguishes local, foreign and multi-home transactions. Every zone needs a node and a shard, which are then the defaults.
-func (geo Geography) hasHomes() bool { return geo.run.Regions != "" || geo.run.Traffic().choosesByHome() }
+func (geo Geography) hasHomes() bool {
+	return geo.run.Regions != "" || geo.run.Traffic().choosesByHome()
+}
 
 // Homes returns the home regions of the run, whose rows have the placement p. It returns nil if the run has none.
 func (geo Geography) Homes(p storage.Placement) (*txnproto.Homes, error) {
@@ -150,7 +152,9 @@ func (geo Geography) FullyReplicated() bool {
 }
 
 // LogsWithinZones reports whether the run is fully replicated, with all replicas of a log in one zone.
-func (geo Geography) LogsWithinZones() bool { return geo.run.FullReplication == copiesAsync && geo.FullyReplicated() }
+func (geo Geography) LogsWithinZones() bool {
+	return geo.run.FullReplication == copiesAsync && geo.FullyReplicated()
+}
 
 // Copies returns the layout of a fully replicated run, and nil for any other.
 func (geo Geography) Copies() (*commit.Geography, error) {

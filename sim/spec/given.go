@@ -9,7 +9,7 @@ import (
 // the default anyway, and a spec may supply an unusual one that nobody gave, such as the default of an earlier release.
 //
 // The origin mostly belongs to the experiment, and not to the simulation: two runs that differ only in it have the same
-// identity, and share a stored result. The exceptions are the settings in followLoad.
+// identity, and share a stored result. The exceptions are the settings in loadDependentSettings.
 //
 // Copies of a run share the contents of its origin, so these are replaced and never modified.
 type origin struct {
@@ -21,8 +21,8 @@ type origin struct {
 }
 
 // Given returns the names of the settings that the user or a program chose for the run, in the order of RunSettings.
-// A setting counts even if its value equals the default, or if the run does not use it. The names param and
-// workload-param stand for all parameters that have no setting of their own.
+// A setting that a spec or Run.Set gave counts even if its value equals the default, or if the run does not use it. The
+// names param and workload-param stand for all parameters that have no setting of their own.
 //
 // A run that was read from JSON has lost its origin, so its given settings are those that differ from their defaults.
 func (r *Run) Given() []string {
@@ -68,13 +68,13 @@ func (a assignments) givenSettings() []string {
 	})
 }
 
-// followLoad names the settings whose defaults depend on the number of clients. If a search chooses that number later,
+// loadDependentSettings names the settings whose defaults depend on the number of clients. If a search chooses that number later,
 // such a default follows it, whereas the same value holds if it was given. Those are two different runs, so their
 // commands, identities and JSON must differ.
-var followLoad = []string{maxOpenName, extendWarmup, extendRequests}
+var loadDependentSettings = []string{maxOpenName, extendWarmup, extendRequests}
 
-// awaitsLoad reports whether f is in followLoad, and has its default in a run whose number of clients is still open.
-func (f *Field) awaitsLoad(r *Run) bool {
+// hasProvisionalDefault reports whether f is in loadDependentSettings, and has its default in a run whose number of clients is still open.
+func (f *Field) hasProvisionalDefault(r *Run) bool {
 	switch f.Name {
 	case maxOpenName:
 		return r.AddsClients() && f.get(r) == strconv.Itoa(openLimitFor(r.Clients))
@@ -88,7 +88,9 @@ func (f *Field) awaitsLoad(r *Run) bool {
 }
 
 // followsLoad reports whether the value of f in r will change with the number of clients.
-func (f *Field) followsLoad(r *Run) bool { return f.awaitsLoad(r) && !r.origin.gives(f.Name) }
+func (f *Field) followsLoad(r *Run) bool {
+	return f.hasProvisionalDefault(r) && !r.origin.gives(f.Name)
+}
 
 // isPinned reports whether the value of f in r would change with the number of clients, had it not been given.
-func (f *Field) isPinned(r *Run) bool { return f.awaitsLoad(r) && r.origin.gives(f.Name) }
+func (f *Field) isPinned(r *Run) bool { return f.hasProvisionalDefault(r) && r.origin.gives(f.Name) }

@@ -202,3 +202,19 @@ func TestHelpNamesTheDefaultsOfProtocols(t *testing.T) {
 		}
 	}
 }
+
+func TestAnyGivenNumberOfClientsCanBeAMinimum(t *testing.T) {
+	for _, r := range mustExpand(t, "protocol=2pl", "distribution=uniform", "rate=100", "clients=24,30", "add-clients=true") {
+		data, err := json.Marshal(r)
+		var read Run
+		if err != nil || json.Unmarshal(data, &read) != nil {
+			t.Fatal(err, string(data))
+		}
+		if !r.AddsClients() || !read.AddsClients() || read.Identity() != r.Identity() {
+			t.Errorf("%s adds clients: %v, and after reading its JSON: %v", r.Command(), r.AddsClients(), read.AddsClients())
+		}
+		if r.RaiseClients(96); r.AddsClients() {
+			t.Errorf("%s still adds clients", r.Command())
+		}
+	}
+}

@@ -47,7 +47,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	*r = Run{Bandwidth: Unset, RPCsInFlight: Unset}
-	var stated []*Field // those of followLoad
+	var stated []*Field // those of loadDependentSettings
 	_, hasSQL := raw[pgbench.FilesName]
 	for i := range fieldTable {
 		f := &fieldTable[i]
@@ -63,7 +63,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 				continue
 			}
 			value := cmp.Or(f.row.IfAbsent, f.firstDefault())
-			if r.Peak && slices.Contains(followLoad, f.Name) {
+			if r.Peak && slices.Contains(loadDependentSettings, f.Name) {
 				value = f.defaultIn(r)
 			}
 			if err := f.set(r, value); err != nil {
@@ -72,7 +72,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			continue
 		}
 		delete(raw, f.Name)
-		if slices.Contains(followLoad, f.Name) {
+		if slices.Contains(loadDependentSettings, f.Name) {
 			stated = append(stated, f)
 		}
 		if err := f.setJSON(r, v); err != nil {
@@ -89,8 +89,9 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 	if r.Duration > 0 {
 		r.Requests = 0
 	}
+	takeClientsAsMinimum(r)
 	for _, f := range stated {
-		if f.awaitsLoad(r) { // MarshalJSON would have omitted it, had it not been given.
+		if f.hasProvisionalDefault(r) { // MarshalJSON would have omitted it, had it not been given.
 			r.origin.give(f.Name)
 		}
 	}

@@ -53,7 +53,9 @@ func (l Length) FiniteRequests() int {
 }
 
 // hasStoppingRule reports whether the stopping rule chooses a length of the run, or tests it for a steady state.
-func (l Length) hasStoppingRule() bool { return l.ExtendsWarmup() || l.ExtendsRequests() || l.run.Rate > 0 }
+func (l Length) hasStoppingRule() bool {
+	return l.ExtendsWarmup() || l.ExtendsRequests() || l.run.Rate > 0
+}
 
 // Plan returns the input of the stopping rule. The caller must clear Drifts unless the workload drifts.
 func (l Length) Plan() steady.Plan {

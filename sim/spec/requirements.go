@@ -31,13 +31,13 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	settingtable.BatchedOperations: func(r *Run) bool {
 		d := r.Design()
 		_, external := registry.Extended(registry.Workload, r.Workload)
-		return d.protocol != nil && (external || r.Workload == "tpcc" || r.Pipeline || d.BuffersWrites() || execmode.Of(d.controller()).BatchesLocks())
+		return d.protocol != nil && (external || r.Workload == "tpcc" || r.Pipeline || d.BuffersWrites() || execmode.Of(d.adaptedProtocol()).BatchesLocks())
 	},
 	// Transactions may wait for the retry of a request, whose client would be waiting for them with another. The buffer
 	// is not supported either if transactions obtain a position in a global order.
 	settingtable.IndependentRetries: func(r *Run) bool {
 		d := r.Design()
-		return d.protocol != nil && execmode.Of(d.protocol) != execmode.Sequenced && !d.controller().AwaitsRetries
+		return d.protocol != nil && execmode.Of(d.protocol) != execmode.Sequenced && !d.adaptedProtocol().AwaitsRetries
 	},
 	// A system's client library may carry state from an attempt to its retry, such as an uncertainty interval.
 	settingtable.NoClientLibrary: func(r *Run) bool {
@@ -106,7 +106,7 @@ var requirementTests = map[*settingtable.Requirement]func(*Run) bool{
 	},
 	settingtable.NoDetection: func(r *Run) bool { return !r.Faults().Detected() },
 
-	settingtable.DefaultClients:  hasDefaultClients,
+	settingtable.AddableClients:  mayAddClients,
 	settingtable.NoDuration:      func(r *Run) bool { return r.Duration == 0 },
 	settingtable.DefaultWarmup:   func(r *Run) bool { return r.Warmup == max(scaledWarmup(r.Clients, 0, 0), baseWarmup) },
 	settingtable.AutomaticWarmup: func(r *Run) bool { return r.Length().ExtendsWarmup() },

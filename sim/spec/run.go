@@ -25,6 +25,8 @@ type Run struct {
 
 	extension extension
 	origin    origin
+	// minClients is the number of clients that was given together with add-clients, unless it is the default.
+	minClients int
 }
 
 // DefaultRun returns a run of the protocol with all other settings at their defaults. If a default has
@@ -67,8 +69,9 @@ func (r *Run) Set(name, value string) error {
 	switch name {
 	case extendWarmup, extendRequests:
 		setExtension(r, r.Length().ExtendsWarmup() && name != extendWarmup, r.Length().ExtendsRequests() && name != extendRequests)
-	case "clients":
+	case "clients", addClientsName:
 		r.AddClients = r.AddClients && r.origin.gives(addClientsName)
+		takeClientsAsMinimum(r)
 	}
 	return nil
 }

@@ -65,7 +65,7 @@ var (
 	ServiceFault = &Requirement{"fault", "a fault of a service or a zone", message.Text("with faults of services or zones")}
 	NoDetection  = &Requirement{"failure-detection", "a run without failure detection, which a fault plan and its baseline need", nil}
 
-	DefaultClients  = &Requirement{"clients", "the default number of clients", nil}
+	AddableClients  = &Requirement{"clients", "a number of clients that no phase changes", nil}
 	NoDuration      = &Requirement{"duration", "no duration", nil}
 	DefaultWarmup   = &Requirement{"warmup", "the default warm-up", nil}
 	AutomaticWarmup = &Requirement{"extend", "extend warmup or both", nil}

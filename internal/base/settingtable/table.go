@@ -86,7 +86,7 @@ var Rows = []Row{
 		Name: "rate", Default: "0", Label: "Arrival rate", Unit: "requests/s", AxisTitle: "Arrival rate", AxisUnit: "txn/s",
 		Values: labels{"0": "Closed loop"},
 	},
-	{Name: "add-clients", Default: "false", OmitDefault: true, Requires: all(OpenLoop, DefaultClients), Label: "Add clients as needed"},
+	{Name: "add-clients", Default: "false", OmitDefault: true, Requires: all(OpenLoop, AddableClients), Label: "Add clients as needed"},
 	{Name: "max-open", Choosable: true, Default: "10000", Requires: all(OpenLoop), Label: "Outstanding requests"},
 	{
 		Name: "per-client", Default: "0", Requires: all(ClosedLoop), Label: "Requests per client", AxisTitle: "Requests per client",

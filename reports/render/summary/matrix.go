@@ -184,8 +184,9 @@ func (s *sheet) valuesOfOthers(shown []rank.Variant) (lines []string) {
 	return lines
 }
 
-// stacked returns the form of a sweep of several settings with a panel for each combination of all but the longest. It can
-// omit only the variants that are weaker than serializable. ok is false if the panels have different columns.
+// stacked returns the form of a sweep of several settings with a column for each value of the setting that has the most, and
+// a panel for each combination of the others. It can omit only the variants that are weaker than serializable. ok is false
+// if the panels have different columns.
 func (s *sheet) stacked() (_ form, ok bool) {
 	panels, shown := panelsOf(s.Comparison, s.longestAxis()), s.matrixColumn()
 	xs := panels[0].Xs
@@ -275,12 +276,16 @@ func latencyUnderLoad(e entry) answer.Cell {
 	return answer.Cell{Text: cmp.Or(ranktext.Disqualification(e.standing, e.Variant), ranktext.ValueCell(e.Variant))}
 }
 
+// highestThroughput returns that of a variant over the rates of a panel, or a dash if none of its runs there has succeeded.
 func (s *sheet) highestThroughput(p panel, name string) answer.Cell {
-	highest := 0.0
+	highest := -1.0
 	for _, conf := range p.confs {
 		if e, ran := s.entry(conf, name); ran && e.State().Failure == nil {
 			highest = max(highest, e.Throughput().Mean)
 		}
+	}
+	if highest < 0 {
+		return answer.Cell{Text: "–"}
 	}
 	return answer.Cell{Text: units.Rate(highest)}
 }

@@ -74,10 +74,10 @@ func (s *sheet) rowTable(columns []column, maxRows int) answer.Table {
 func (s *sheet) groupTitle(conf int) string {
 	c := &s.Configurations[conf]
 	switch {
-	case s.only != nil && s.only.Serializable():
-		return prose.DotList([]string{s.only.Name, ranktext.Title(c)})
-	case s.only != nil:
-		return prose.DotList([]string{s.only.Name, ranktext.Title(c), s.Style.Faint(ranktext.WeakerHeading)})
+	case s.soleProtocol != nil && s.soleProtocol.Serializable():
+		return prose.DotList([]string{s.soleProtocol.Name, ranktext.Title(c)})
+	case s.soleProtocol != nil:
+		return prose.DotList([]string{s.soleProtocol.Name, ranktext.Title(c), s.Style.Faint(ranktext.WeakerHeading)})
 	case s.page || !s.faults:
 		return ranktext.Title(c)
 	case s.sharedFaultPlan() != "": // The title of the table has the plan.

@@ -25,9 +25,9 @@ type sheet struct {
 	model  *rank.Comparison // the predictions, if the variants are measurements
 	choice *rank.Choice     // set if the comparison is that of a choice
 
-	// only is set if the variants are the values of a setting under this one row. If they are conditions, which have no
-	// best value, vsFirst is set too.
-	only    *rank.Variant
+	// soleProtocol is set if the variants are the values of a swept setting under this one row.
+	soleProtocol *rank.Variant
+	// vsFirst is set if those values are conditions, which are compared with the first instead of being ranked.
 	vsFirst bool
 
 	// others has the conclusions in further metrics, whose leaders a page marks. Their cells also have confidence intervals
@@ -85,7 +85,7 @@ func (s *sheet) valuesAsRows() *sheet {
 		return nil
 	}
 	values := s.newSheet(&arranged, s.view)
-	values.only, values.vsFirst = &rows[0], !ranked
+	values.soleProtocol, values.vsFirst = &rows[0], !ranked
 	return values
 }
 
@@ -124,7 +124,7 @@ func (s *sheet) entry(conf int, name string) (e entry, ran bool) {
 }
 
 // ofValues reports whether the variants are the values of a setting, instead of protocols.
-func (s *sheet) ofValues() bool { return s.only != nil || s.choice != nil && s.choice.OfValues }
+func (s *sheet) ofValues() bool { return s.soleProtocol != nil || s.choice != nil && s.choice.OfValues }
 
 // atOptima reports whether each variant is a protocol at its best value.
 func (s *sheet) atOptima() bool { return s.choice != nil && !s.choice.OfValues }
@@ -170,7 +170,7 @@ func (s *sheet) addRow(t *answer.Table, group []rank.Variant, i int, cells []ans
 		row.Series = SeriesOf(s.view, v)
 	}
 	switch {
-	case v.Serializable(), s.only != nil: // The title of a single protocol's values says if it is weaker.
+	case v.Serializable(), s.soleProtocol != nil: // The title of a single protocol's values says if it is weaker.
 	case s.page:
 		row.Cells[0].Text += weakerMark
 	case i == 0 || group[i-1].Serializable():

@@ -55,7 +55,7 @@ func (toLeaders) route(r *router, shard txnproto.ShardID, followerRead bool) (tx
 func (toLeaders) submit(s *session) { s.commit.startWith(s.procedure) }
 
 func (toLeaders) sendOutOfBand(d *drivenCommit, out commit.Message) {
-	if out.To < commit.Client {
+	if out.To < commit.Client { // Services have the numbers below it.
 		d.sendToService(&out)
 	} else {
 		d.driverSession.SendOutOfBand(out)
