@@ -104,3 +104,15 @@ func PinnedCommand(r *reports.Result) string {
 	}
 	return r.Command
 }
+
+// Pinned returns the results with their PinnedCommand, for an output that tells how to repeat them. It copies those that change.
+func Pinned(results []*reports.Result) []*reports.Result {
+	pinned := slices.Clone(results)
+	for i, r := range results {
+		if command := PinnedCommand(r); command != r.Command {
+			pinned[i] = r.AskedFor(r.Settings().Request) // A record that is derived must come from the original command.
+			pinned[i].Command = command
+		}
+	}
+	return pinned
+}

@@ -42,3 +42,12 @@ func TestChangedDefaultsArePairedAndNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestPinnedCommandsSelectTheFormerDefaults(t *testing.T) {
+	const command = "simulate run --protocol innodb"
+	stored := &reports.Result{Spec: []byte(`{"protocol":"innodb","seed":1}`), Version: "0.12.0", Command: command}
+	pinned := Pinned([]*reports.Result{stored})[0]
+	if pinned.Command != command+" --defaults 0.12.0" || pinned.Settings().WasGiven("defaults") || stored.Command != command {
+		t.Errorf("got %q with %v, and the original has %q", pinned.Command, pinned.Settings().Given, stored.Command)
+	}
+}

@@ -113,9 +113,7 @@ func (cmd *compareCommand) compareResults(before, after string) (*regress.Report
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range slices.Concat(old, new) {
-		r.Command = formerdefaults.PinnedCommand(r)
-	}
+	old, new = formerdefaults.Pinned(old), formerdefaults.Pinned(new)
 	noteMixedSystems(cmd.env, slices.Concat(old, new))
 	return cmd.compare(before, after, old, new, store.SpecIn(before), store.SpecIn(after))
 }

@@ -112,7 +112,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 		return err
 	}
 	defer o.files.list(cmd.env, o.format)
-	if err := o.writeFigures(experiment, all); err != nil {
+	if err := o.writeFigures(experiment, formerdefaults.Pinned(all)); err != nil {
 		return err
 	}
 	if o.format.isText() {
