@@ -130,6 +130,9 @@ func (s *Sheet) Text(width int) (text string) {
 		}
 		*name, *reason = shortened(*name, room), shortened(strings.Join(words, " "), 6*room)
 	}
+	for i := range all.Tables { // Their heads say enough in a terminal.
+		all.Tables[i].Title = ""
+	}
 	grades := answer.Answer{Tables: all.Tables[:1]}
 	rest := answer.Answer{Sentence: all.Sentence, Critical: all.Critical, Tables: all.Tables[1:], Caveats: all.Caveats}
 	return grades.Text(nil, styler, width, suggest.Program{}) + "\n" + rest.Text(nil, styler, width, suggest.Program{})

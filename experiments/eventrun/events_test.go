@@ -85,9 +85,10 @@ func runCommandOf(t *testing.T, s spec.Run) (*reports.Result, outcomes) {
 	return result, history
 }
 
-// sameResult checks that two results are equal in every field, including the digests.
+// sameResult checks that two results are equal in every field, including the digests. A command omits the defaults that were
+// given, so the results may have different requests.
 func sameResult(a, b *reports.Result) error {
-	x, errX := json.Marshal(a)
+	x, errX := json.Marshal(a.AskedFor(b.Settings().Request))
 	y, errY := json.Marshal(b)
 	if !bytes.Equal(x, y) {
 		return fmt.Errorf("the results differ; their digests are %s and %s", a.Digest, b.Digest)

@@ -24,11 +24,9 @@ var (
 	// advice only if arrivals queue in some zones but not in all. The subject is the slowest of these zones.
 	ClientLimit = define("client-limit", row{
 		caveat: clientLimit,
-		// A number of clients that the user chose, or chose to keep, is part of the system.
+		// A number of clients that the user chose is part of the system.
 		severe: func(_ Caveat, in Context) bool {
-			return in.anyRun(func(r *result.Result) bool {
-				return !r.Settings().WasGiven("clients") && !r.Settings().WasGiven("add-clients")
-			})
+			return in.anyRun(func(r *result.Result) bool { return !r.Settings().WasGiven("clients") })
 		},
 		ifSevere: Lead | Defeat, // The limit only makes values worse, so a bound that they meet is valid.
 		category: note.Bottleneck, severity: Detail,

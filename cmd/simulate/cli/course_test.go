@@ -33,7 +33,8 @@ func TestCourseTables(t *testing.T) {
 		t.Fatalf("want two tables of six rows:\n%s", out)
 	}
 	report, _ := os.ReadFile("r.html")
-	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)</td><td class="text">[^<]*</td><td>~?([\d,.]+)</td><td>~?([\d,.]+)</td></tr>`).FindAllStringSubmatch(string(report), -1)
+	const cell = `<td[^>]*>(?:<small>(?:tied|best)</small> )?~?([\d,.]+)(?: <small>±[^<]*</small>)?</td>`
+	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)</td>` + cell + cell + `</tr>`).FindAllStringSubmatch(string(report), -1)
 	if !slices.EqualFunc(cells, rows, func(x, y []string) bool { return slices.Equal(x[1:], y[1:]) }) {
 		t.Errorf("the HTML report has the rows %q, want %q", cells, rows)
 	}
@@ -83,7 +84,7 @@ func TestRowsAssignFullReplication(t *testing.T) {
 	const sweep = "rows: [A = calvin full-replication=sync, B = slog full-replication=async]\nprotocol: [calvin, slog]\n" +
 		"full-replication: [sync, async]\nregions: three-zones\nreplication: quorum\ndistribution: uniform\nclients: [3, 6]\nrequests: 20\nwarmup: 0s\n"
 	out, errs, code := command(sim.Run, sweep, "run", "--spec", "-")
-	want := regexp.MustCompile(`(clients [36]\nA .*/s.*\nB \(async\) .*/s.*\n\n){2}A = calvin full-replication=sync; B = slog full-replication=async\n`)
+	want := regexp.MustCompile(`(clients [36]\nA .*/s.*\nB \(async\) .*/s.*\n\n){2}(?s:.*)\nA = calvin full-replication=sync; B = slog full-replication=async\n`)
 	if code != exitOK || !want.MatchString(out) {
 		t.Errorf("exit %d, want one table with two full rows:\n%s%s", code, out, errs)
 	}

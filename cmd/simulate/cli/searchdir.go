@@ -20,6 +20,9 @@ func (p *searchPlan) replay(find func(name string) (*reports.Result, error)) (*s
 			} else if results[i] == nil {
 				return nil, fmt.Errorf("the search needs %s, which is not stored", name)
 			}
+			if request := jobs[i].Request; request != nil { // A repeated run does not know which defaults were given.
+				results[i] = results[i].AskedFor(*request)
+			}
 		}
 		return results, nil
 	})
