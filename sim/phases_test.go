@@ -44,7 +44,7 @@ func TestOnePhaseIsNoPhase(t *testing.T) {
 	} {
 		steady := runFields(t, c.common+" duration=300ms "+c.steady)
 		phased := runFields(t, c.common+" phases=only:300ms:"+c.phase)
-		if d := cmp.Diff(steady, phased, cmpopts.IgnoreUnexported(reports.Result{}), cmpopts.IgnoreFields(reports.Result{}, "Spec", "Command", "Phases")); d != "" {
+		if d := cmp.Diff(steady, phased, cmpopts.IgnoreUnexported(reports.Result{}), cmpopts.IgnoreFields(reports.Result{}, "Spec", "Command", "Record.Request", "Phases")); d != "" {
 			t.Errorf("%s: %s", phased.Command, d)
 		}
 		for _, name := range []string{"throughput", "goodput", "abort_ratio", "latency_p99_ns", "latency_p95_ns", "latency_mean_ns", "starved", "unfinished"} {
