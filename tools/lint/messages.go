@@ -115,7 +115,7 @@ func checkLostReferences(m *Module) []Finding {
 var textReaders = zone{
 	"internal/base/input/yamlfile",    // the errors of the YAML library
 	"internal/base/message/errors.go", // the text of fmt.Errorf around a wrapped error
-	"reports/result/note/stored.go",    // the notes of older results and of other modules
+	"reports/result/note/stored.go",   // the notes of older results and of other modules
 	"reports/render/label/runs.go",    // the explanation of a verdict, which older results begin with its name
 	"sim/spec/notes.go",               // the errors of other modules' workloads
 	"tools",                           // the errors of real servers
@@ -142,9 +142,9 @@ func checkSearches(m *Module) []Finding {
 
 // finishedText has the fields and methods that hold text for the reader, by the name of their type.
 var finishedText = map[string][]string{
-	messagePackage + ".Message":          {"String"},
+	messagePackage + ".Message":           {"String"},
 	"interleave/reports/result/note.Note": {"Text"},
-	"interleave/reports/result.Result":   {"Why", "Unsteady"},
+	"interleave/reports/result.Result":    {"Why", "Unsteady"},
 }
 
 func isFinishedText(info *types.Info, e ast.Expr) bool {

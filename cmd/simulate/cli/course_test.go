@@ -34,7 +34,7 @@ func TestCourseTables(t *testing.T) {
 	}
 	report, _ := os.ReadFile("r.html")
 	const cell = `<td[^>]*>(?:<small>(?:tied|best)</small> )?~?([\d,.]+)(?: <small>±[^<]*</small>)?</td>`
-	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)</td>` + cell + cell + `</tr>`).FindAllStringSubmatch(string(report), -1)
+	cells := regexp.MustCompile(`<tr><td class="text">([A-Z][^<]*)</td>`+cell+cell+`</tr>`).FindAllStringSubmatch(string(report), -1)
 	if !slices.EqualFunc(cells, rows, func(x, y []string) bool { return slices.Equal(x[1:], y[1:]) }) {
 		t.Errorf("the HTML report has the rows %q, want %q", cells, rows)
 	}
