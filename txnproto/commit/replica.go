@@ -3,6 +3,7 @@ package commit
 import (
 	"reflect"
 
+	"interleave/internal/base/registry"
 	"interleave/internal/kernel/event"
 	"interleave/txnproto"
 )
@@ -78,7 +79,8 @@ type Replica interface {
 // either of these, that replica would ignore its changes, and so does not count.
 func HasReplica(p *txnproto.Protocol) bool {
 	name := txnproto.OriginalOf(p.Name)
-	if p.NewReplica == nil || name == "" || p.System != nil {
+	isCopy := name != "" && !registry.Is(registry.Protocol, p.Name, name)
+	if p.NewReplica == nil || !isCopy || p.System != nil {
 		return p.NewReplica != nil
 	}
 	same := func(f, g any) bool { return reflect.ValueOf(f).Pointer() == reflect.ValueOf(g).Pointer() }
