@@ -1,10 +1,11 @@
-// Command tunecheck measures the quality of the searches, for docs/evidence/simulator.md.
+// Command tunecheck measures the quality of the searches and of the verdicts, for docs/evidence/simulator.md.
 //
 //	go run ./scripts/tunecheck tuning SEED        tune against a grid
 //	go run ./scripts/tunecheck peaks SEED         --clients peak against a grid
 //	go run ./scripts/tunecheck limits SEED        the load of --until against long runs
 //	go run ./scripts/tunecheck sensitivity SEED   the findings of sensitivity against long runs
 //	go run ./scripts/tunecheck null               false claims of tune where no setting has an effect
+//	go run ./scripts/tunecheck verdicts SEED      --require, compare and nightly against longer runs and more seeds
 //
 // The first four draw ten configurations from SEED, and print the CSV file of the same name. Each takes five to twenty
 // CPU minutes. After a change to a search, use a new seed.
@@ -12,6 +13,10 @@
 // The null check tunes the retry settings of a read-only workload, once with common seeds and twice with
 // unrelated seeds for each configuration, so that the winner is always a lucky one. The last searches plan the
 // lengths of their runs.
+//
+// The verdicts check draws 80 commands from SEED, prints each wrong verdict and a table of counts, and exits with 1 if
+// a count misses its aim. It takes about half a CPU hour, and less once the true values are in its cache. Package
+// verdicts describes the method, and -h after the seed lists the flags.
 package main
 
 import (
@@ -26,6 +31,7 @@ import (
 	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/reports/analysis/tunereport"
+	"interleave/scripts/tunecheck/verdicts"
 	"interleave/sim"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
@@ -48,6 +54,8 @@ func main() {
 	switch args := os.Args[1:]; {
 	case len(args) == 1 && args[0] == "null":
 		falseClaims()
+	case len(args) > 0 && args[0] == "verdicts":
+		must(0, verdicts.Main(args[1:], os.Stdout))
 	case len(args) == 2 && checks[args[0]].row != nil:
 		check, out := checks[args[0]], csv.NewWriter(os.Stdout)
 		d := drawer{Stream: rng.Seed(must(strconv.ParseUint(args[1], 10, 64))).Stream(args[0])}
@@ -56,7 +64,7 @@ func main() {
 			must(0, out.WriteAll([][]string{check.row(d)}))
 		}
 	default:
-		fmt.Fprintln(os.Stderr, "usage: tunecheck tuning|peaks|limits|sensitivity SEED, or tunecheck null")
+		fmt.Fprintln(os.Stderr, "usage: tunecheck tuning|peaks|limits|sensitivity|verdicts SEED, or tunecheck null")
 		os.Exit(2)
 	}
 }
