@@ -48,47 +48,73 @@ func lossBetween(old, slower []values, open bool) truth {
 	return truth{mean: mean, standardError: standardError}
 }
 
-// plant finds the smallest loss that exceeds 24% on one seed, which no comparison uses. It returns the largest if none does.
-func (t *trial) plant() (l loss, _ error) {
+// leastLoss is the smallest loss that must not pass.
+const leastLoss = 0.2
+
+// screen returns the losses from the first that is clearly large enough on one seed, which no comparison uses. If none
+// is, it returns the largest.
+func (t *trial) screen(losses []loss) ([]loss, error) {
 	probe := t.command.with("seed", "3001")
 	old, err := t.cached(probe)
 	if err != nil {
-		return l, err
+		return nil, err
 	}
-	for _, l = range t.draw("loss").losses(t.command) {
-		slower, err := t.cached(probe.with(l.setting, l.value))
+	for ; len(losses) > 1; losses = losses[1:] {
+		slower, err := t.cached(probe.with(losses[0].setting, losses[0].value))
 		if err != nil {
-			return l, err
+			return nil, err
 		}
-		if lossBetween([]values{old}, []values{slower}, t.truths.open).above(0.24) {
+		if lossBetween([]values{old}, []values{slower}, t.truths.open).above(1.2 * leastLoss) {
 			break
 		}
 	}
-	return l, nil
+	return losses, nil
+}
+
+// plant chooses a loss, and measures its size on the five seeds that it stores in slower5.json. If they do not confirm
+// the screening, it tries the next larger loss.
+func (t *trial) plant(old []values) (l loss, size truth, _ error) {
+	losses, err := t.screen(t.draw("loss").losses(t.command))
+	if err != nil {
+		return l, size, err
+	}
+	for _, l = range losses[:min(2, len(losses))] {
+		_, _, errStore := t.store("slower5.json", t.command.with(l.setting, l.value).with("seed", "1..5"))
+		slower, errLoad := t.load("slower5.json")
+		if err := cmp.Or(errStore, errLoad); err != nil {
+			return l, size, err
+		}
+		size = lossBetween(old, slower, t.truths.open)
+		if size.above(leastLoss) {
+			break
+		}
+	}
+	return l, size, nil
 }
 
 // tryComparisons judges compare, nightly or both on a planted loss, and on runs without one.
 func (t *trial) tryComparisons(compares, runsNightly bool) error {
 	// An unstable system has no values that could be compared.
 	if t.truths.grows() {
-		t.score.out.Printf("%d: not compared, because its queue grows", t.number)
+		t.score.out.Printf("%d:   not compared, because its queue grows", t.number)
 		return nil
 	}
-	l, err := t.plant()
+	const mostWorkPerRun = 2 // A comparison takes some twenty runs.
+	if work(t.command, t.base) > mostWorkPerRun {
+		t.score.out.Printf("%d:   not compared, because its runs are too long", t.number)
+		return nil
+	}
+	_, pool, errStore := t.store("pool.json", t.command.with("seed", "1..10"))
+	old, errLoad := t.load("pool.json")
+	if err := cmp.Or(errStore, errLoad); err != nil {
+		return err
+	}
+	l, lost, err := t.plant(old)
 	if err != nil {
 		return err
 	}
-	slower := t.command.with(l.setting, l.value)
-	_, pool, errOld := t.store("pool.json", t.command.with("seed", "1..10"))
-	_, _, errSlower := t.store("slower5.json", slower.with("seed", "1..5"))
-	oldRuns, errOldRuns := t.load("pool.json")
-	slowerRuns, errSlowerRuns := t.load("slower5.json")
-	if err := cmp.Or(errOld, errSlower, errOldRuns, errSlowerRuns); err != nil {
-		return err
-	}
-	lost := lossBetween(oldRuns, slowerRuns, t.truths.open)
 	kindOfLoss := func(k *kind) *kind {
-		if lost.above(0.2) {
+		if lost.above(leastLoss) {
 			return k
 		}
 		return uncertainLoss
@@ -100,7 +126,7 @@ func (t *trial) tryComparisons(compares, runsNightly bool) error {
 			return err
 		}
 	}
-	_, _, err = t.store("slower1.json", slower)
+	_, _, err = t.store("slower1.json", t.command.with(l.setting, l.value))
 	err = cmp.Or(err, t.selectRuns("old5.json", pool, []int{1, 2, 3, 4, 5}))
 	if err != nil {
 		return err

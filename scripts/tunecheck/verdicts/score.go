@@ -32,7 +32,7 @@ var (
 	identicalRuns   = &kind{"identical runs", map[verdict]int{failed: 0, inconclusive: 0}}
 	uncertainBeyond = &kind{title: "uncertain: beyond the bound"}
 	uncertainWithin = &kind{title: "uncertain: within the bound"}
-	uncertainLoss   = &kind{title: "uncertain: loss below 20%"}
+	uncertainLoss   = &kind{title: "uncertain: loss of 20%"}
 
 	kinds = []*kind{beyondBound, withinBound, comparedLoss, nightlyLoss, otherSeeds, identicalRuns, uncertainBeyond, uncertainWithin, uncertainLoss}
 )
@@ -40,7 +40,7 @@ var (
 // The aims for the CPU time of --require, as multiples of that of the reference.
 const medianAim, ninetiethAim = 1.1, 5
 
-// score counts verdicts, and prints each wrong one at once. Its methods may be called concurrently.
+// score counts verdicts, and at once prints each that is wrong or cannot be judged. Its methods may be called concurrently.
 type score struct {
 	out *log.Logger
 
@@ -66,6 +66,8 @@ func (s *score) add(number int, k *kind, v verdict, description string) {
 	s.counts[k][v]++
 	if _, wrong := k.aims[v]; wrong {
 		s.out.Printf("%d:   WRONG (%v; %s): %s", number, v, k.title, description)
+	} else if k.aims == nil {
+		s.out.Printf("%d:   not judged (%v; %s): %s", number, v, k.title, description)
 	}
 }
 

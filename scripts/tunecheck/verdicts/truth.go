@@ -2,6 +2,7 @@ package verdicts
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -42,8 +43,16 @@ type truths struct {
 	open        bool // whether the command is an open loop
 }
 
-// ampleClients is the number of clients of an open loop in the runs that give its truth.
-const ampleClients = 512
+const (
+	ampleClients = 512 // the clients of an open loop in the runs that give its truth
+	queueing     = 50  // the unfinished requests above which the queue of an open loop may be growing
+)
+
+// The limits on the runs that give the truth of one command. Work is in estimated CPU seconds.
+const (
+	leastSeeds, mostSeeds = 3, 24
+	mostWork              = 22
+)
 
 // grows reports whether the queue of an open loop grows without limit. Its backlog must have outgrown the clients, and
 // doubled in the longer runs.
@@ -64,15 +73,20 @@ func (t truths) of(name string) truth {
 	if t.keepsLength || metric == "max" {
 		return estimate(t.same, name)
 	}
-	result := estimate(t.longer, name)
+	runs := t.longer
+	if len(runs) < 2 { // The command's own runs are so long that the budget covered no others.
+		runs = t.same
+	}
+	result := estimate(runs, name)
 	if !dependsOnQueue {
 		return result
 	}
 	// Near capacity, a queue can still be growing at the end of the longer runs.
-	unsettled := t.open && estimate(t.longer, "mean").mean > 1.5*estimate(t.same, "mean").mean
+	rose := estimate(t.longer, "mean").mean > 1.5*estimate(t.same, "mean").mean
+	unsettled := t.open && (rose || len(t.longer) == 0 && estimate(t.same, "unfinished").mean > queueing)
 	// A percentile is biased downwards if hardly any request of a run is slower.
 	percentile, err := strconv.ParseFloat(strings.TrimPrefix(metric, "p"), 64)
-	sparse := err == nil && estimate(t.longer, class+"committed").mean*(1-percentile/100) < 2
+	sparse := err == nil && estimate(runs, class+"committed").mean*(1-percentile/100) < 2
 	result.atLeast = result.atLeast || unsettled || sparse
 	return result
 }
@@ -123,59 +137,70 @@ func (t *trial) findTruths() (err error) {
 		}
 	}
 
-	// The budgets are in estimated CPU seconds.
 	sameBudget, longerBudget := 2.0, 5.0
 	if t.truths.keepsLength {
-		sameBudget, longerBudget = 6, 0
+		sameBudget, longerBudget = 7, 0
 	}
-	if t.truths.same, err = t.repeat(c, 1001, sameBudget); err != nil {
+	if t.truths.same, err = t.repeat(c, 1001, leastSeeds, work(c, t.base), sameBudget); err != nil {
 		return err
 	}
-	mayGrow := t.truths.open && !c.has("phases") && estimate(t.truths.same, "unfinished").mean > ampleClients/10
+	if len(t.truths.same) == 0 {
+		return errors.New("a single run exceeds the budget")
+	}
+	mayGrow := t.truths.open && !c.has("phases") && estimate(t.truths.same, "unfinished").mean > queueing
 	if t.truths.keepsLength && !mayGrow {
 		return nil
 	}
 
 	const leastFactor, greatestFactor = 3, 40
-	factor := min(max(longerBudget/leastSeeds/work(c, t.truths.same[0]), leastFactor), greatestFactor)
+	perRun := t.truthWork / float64(len(t.truths.same))
+	factor := min(max(longerBudget/leastSeeds/perRun, leastFactor), greatestFactor)
 	length := time.Duration(factor * float64(t.base.length())).Round(time.Millisecond)
 	c = c.without("requests").with("duration", length.String())
 	if !c.hasFault() {
 		c = c.with("warmup", max(warmup, length/10).String())
 	}
-	if t.truths.keepsLength { // One run shows whether the queue grows.
-		run, err := t.cached(c.with("seed", "2001"))
-		t.truths.longer = []values{run}
-		return err
+	least := leastSeeds
+	if t.truths.keepsLength {
+		least = 1 // One run shows whether the queue grows.
 	}
-	t.truths.longer, err = t.repeat(c, 2001, longerBudget)
+	t.truths.longer, err = t.repeat(c, 2001, least, factor*perRun, longerBudget)
 	return err
 }
 
-const leastSeeds, mostSeeds = 3, 24
-
-// repeat runs a command on successive seeds, for as long as the budget is likely to cover another run.
-func (t *trial) repeat(c command, firstSeed int, budget float64) (runs []values, _ error) {
+// repeat runs a command on successive seeds while the budget is likely to cover another run, given the work that is
+// expected of the first. It exceeds the budget to reach the least number of runs, but never mostWork.
+func (t *trial) repeat(c command, firstSeed, least int, expected, budget float64) (runs []values, _ error) {
 	spent := 0.0
-	for n := 0; n < leastSeeds || n < mostSeeds && spent+spent/float64(n) <= budget; n++ {
-		run, err := t.cached(c.with("seed", strconv.Itoa(firstSeed+n)))
+	for len(runs) < mostSeeds && t.truthWork+expected <= mostWork {
+		if len(runs) >= least && spent+expected > budget {
+			break
+		}
+		run, err := t.cached(c.with("seed", strconv.Itoa(firstSeed+len(runs))))
 		if err != nil {
 			return nil, err
 		}
 		runs = append(runs, run)
 		spent += work(c, run)
+		t.truthWork += work(c, run)
+		expected = spent / float64(len(runs))
 	}
 	return runs, nil
 }
 
 // work estimates the CPU seconds of a run from what it simulated, so that the truth does not depend on the machine.
 func work(c command, run values) float64 {
-	const perProcess, perAbort = 0.05, 10e-6
-	perMessage := 1.5e-6
+	const perProcess = 0.05
+	perMessage, perAttempt := 2e-6, 15e-6
 	if c.hasFault() {
 		perMessage = 5e-6 // Raft itself is slower than its model.
 	}
-	inWindow := perMessage*run["message_count"] + perAbort*run["aborts_per_commit"]*run["committed"]
+	perCommit := 0.0
+	if slices.Contains(c, "tpcc") {
+		perCommit = 250e-6
+	}
+	attempts := run["committed"] * (1 + run["aborts_per_commit"])
+	inWindow := perMessage*run["message_count"] + perAttempt*attempts + perCommit*run["committed"]
 	return perProcess + inWindow*float64(run.length())/run["window"]
 }
 

@@ -115,6 +115,8 @@ func TestTruthComesFromTheRightRuns(t *testing.T) {
 		{steady, "p99.9", truth{14, 1, true}}, // Only one request of a run is slower.
 		{truths{same: steady.same, longer: steady.longer, keepsLength: true}, "p99", truth{10, 1, false}},
 		{truths{same: steady.same, longer: runs(16, 300), open: true}, "p99", truth{16, 1, true}},
+		{truths{same: steady.same, open: true}, "p99", truth{10, 1, true}},
+		{truths{same: runs(10, 5), open: true}, "p99", truth{10, 1, false}},
 		{growing, "max", truth{mean: math.Inf(1)}},
 		{growing, "committed", truth{mean: 1000}},
 	} {
