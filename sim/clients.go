@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"interleave/internal/base/protofile"
 	"interleave/nodes/runevent"
@@ -21,6 +22,7 @@ import (
 //
 // If requests wait for a client while the cluster is nearly idle, more clients are certain to help, and the run is cut short. Otherwise
 // the clients may act as admission control, so the run finishes, and a run with more replaces it only if that does better.
+// An outage occupies any number of clients, but their number decides how fast its backlog drains, so it is followed by a run with ample clients.
 
 // errFewClients cuts short a run that is certain to need more clients.
 var errFewClients = errors.New("the run needs more clients")
@@ -70,9 +72,50 @@ func searchClients(ctx context.Context, s spec.Run, opt Options) (best *reports.
 			return tryManyClients(ctx, s, opt, best, next)
 		case !mayGrow || !mayLackClients(next, s.CPUWakeup > 0):
 			return next, nil
+		case best == nil && hadOutage(next):
+			if ample, err := tryAmpleClients(ctx, s, opt, next); ample != nil || err != nil {
+				return ample, err
+			}
 		}
 		best = next
 	}
+}
+
+// tryAmpleClients returns a run with a client for every request of the backlog that an outage left in few. That saves the
+// doublings between them. It returns nil if so many clients do worse, because their requests conflict.
+//
+// REQUIRES: canDouble holds for the clients of few.
+func tryAmpleClients(ctx context.Context, s spec.Run, opt Options, few *reports.Result) (*reports.Result, error) {
+	backlog := int(s.Rate * time.Duration(few.Latency.MaxNS).Seconds()) // the arrivals during the longest wait
+	clients := 2 * few.Settings().Clients
+	for clients < backlog && canDouble(s, clients) {
+		clients *= 2
+	}
+	ample, err := runUnder(ctx, s, opt, load{clients: clients})
+	if err != nil {
+		return ample, err
+	}
+	// Ample clients also win a tie, since they keep serving the shards that are available.
+	if improves(ample, few) || recoveredFromOutage(ample) && !improves(few, ample) {
+		return ample, nil
+	}
+	return nil, nil
+}
+
+func hadOutage(r *reports.Result) bool {
+	return r.Availability != nil && r.Availability.UnavailableNS > 0
+}
+
+func recoveredFromOutage(r *reports.Result) bool {
+	return !r.Verdict.Failed() && hadOutage(r) && r.Availability.RecoveryNS != nil
+}
+
+// relativeRecovery returns the time to recover as a multiple of the unavailable time. Unlike the latency, it hardly depends on
+// how long an election happens to take.
+//
+// REQUIRES: recoveredFromOutage(r).
+func relativeRecovery(r *reports.Result) float64 {
+	return float64(*r.Availability.RecoveryNS) / float64(r.Availability.UnavailableNS)
 }
 
 // tryManyClients returns a run with far more clients than last if that sustains a load which best narrowly fails, and otherwise
@@ -115,9 +158,6 @@ func mayLackClients(r *reports.Result, sharesWakeups bool) bool {
 	if !queued || r.Verdict.Failed() {
 		return false
 	}
-	if a := r.Availability; a != nil && a.UnavailableNS > 0 && a.Verdict == result.Recovered {
-		return false // An outage occupies any number of clients.
-	}
 	// More clients can raise the throughput by at most the inverse of the pressure. That matters even where overload is
 	// certain, because a sweep reports the throughput of such a run as the capacity.
 	const atLimit = 0.95
@@ -150,6 +190,8 @@ func improves(more, fewer *reports.Result) bool {
 	switch sustained := steady.Of(more).Sustained(); {
 	case sustained != steady.Of(fewer).Sustained():
 		return sustained
+	case recoveredFromOutage(more) && recoveredFromOutage(fewer):
+		return float64(throughputNoise*relativeRecovery(more)) < relativeRecovery(fewer)
 	case sustained && float64(throughputNoise*more.Throughput) > fewer.Throughput:
 		return more.Latency.MeanNS < fewer.Latency.MeanNS
 	default:

@@ -5,6 +5,7 @@ package sim_test
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 
@@ -52,5 +53,28 @@ func TestManyClientsDoNotOverstateTheCapacity(t *testing.T) {
 	r := runWith(t, strings.Fields("protocol=to distribution=zipfian keys=300 theta=0.6 ops=3 replication=none check=false rate=8200")...)
 	if steadiness.Of(r).Sustained() || r.Throughput > 7400 {
 		t.Errorf("%.0f txn/s with %d clients and outcome %v, want an overload with at most 7,400", r.Throughput, r.Settings().Clients, r.Outcome())
+	}
+}
+
+// With 24 clients, the backlog of the outage takes as long to drain as the outage has lasted. In the second case, the run
+// would end before that. In the third, many clients conflict, and recover later than few.
+func TestDefaultClientsDoNotSlowARecovery(t *testing.T) {
+	const crash = "replication=raft crash=n1@300ms+500ms election-timeout=300ms rpc-timeout=50ms check=false "
+	for _, c := range []struct{ settings, best, worse string }{
+		{"protocol=occ distribution=uniform rate=1200 duration=1500ms", "500", "24"},
+		{"protocol=occ distribution=uniform rate=2000 duration=1s", "1000", "24"},
+		{"protocol=2pl distribution=zipfian rate=400 duration=2500ms", "24", "200"},
+	} {
+		recovery := func(clients string) float64 {
+			a := runWith(t, strings.Fields(crash+c.settings+clients)...).Availability
+			if a.RecoveryNS == nil {
+				return math.Inf(1)
+			}
+			return float64(*a.RecoveryNS) / float64(a.UnavailableNS)
+		}
+		got, best, worse := recovery(""), recovery(" clients="+c.best), recovery(" clients="+c.worse)
+		if got > 1.05*best || worse < 1.1*best || math.IsInf(best, 1) {
+			t.Errorf("%s: the recovery takes %.2f times the outage, want %.2f as with %s clients, and not %.2f as with %s", c.settings, got, best, c.best, worse, c.worse)
+		}
 	}
 }
