@@ -32,6 +32,7 @@ import "embed"
 //go:embed course/sessions/*[^_]????.go course/sessions/*[^t].go course/sessions/text.go
 //go:embed experiments/autoseed/*[^_]????.go experiments/autoseed/*[^t].go
 //go:embed experiments/eventrun/*[^_]????.go experiments/eventrun/*[^t].go
+//go:embed experiments/followup/*[^_]????.go experiments/followup/*[^t].go
 //go:embed experiments/htmlreport/*[^_]????.go
 //go:embed experiments/internal/racing/*[^_]????.go experiments/internal/racing/*[^t].go
 //go:embed experiments/outfiles/*[^_]????.go experiments/outfiles/*[^t].go

@@ -8,6 +8,7 @@ package autoseed
 import (
 	"slices"
 
+	"interleave/experiments/followup"
 	"interleave/experiments/htmlreport"
 	"interleave/internal/base/exit"
 	"interleave/reports"
@@ -21,6 +22,9 @@ import (
 // their results, in the order of seeds.Possible. If execute fails, it returns the error too, and the results of the last batch
 // may be nil.
 func Complete(s *spec.Spec, first []spec.Run, results []*reports.Result, execute func([]spec.Run) ([]*reports.Result, error)) ([]spec.Run, []*reports.Result, error) {
+	if !s.HasAutoSeeds() {
+		return followup.ForOutages(first, results, execute)
+	}
 	possible := seeds.Possible(first)
 	added := map[int]*reports.Result{} // by the index in possible
 	for i, r := range results {

@@ -112,10 +112,7 @@ func neverRan(c statement) string {
 
 func oneSeed(c statement) string {
 	seeds := message.Either(message.SettingValue("seed", "1..5"), message.Sprintf("several seeds")) // Watch takes only one
-	if c.Backlog != nil {
-		return c.Sprintf("the recovery of %s depends on chance; use %v", c.side, seeds)
-	}
-	return c.Sprintf("the outages of %s can double by chance, so do not compare them; use %v", c.side, seeds)
+	return c.Sprintf("the recovery of %s depends on chance; use %v", c.side, seeds)
 }
 
 func worseGroup(c statement) string {

@@ -25,6 +25,25 @@ func (a assignments) seeds() (all []string) {
 	return all
 }
 
+// MayAddSeeds reports whether simulate run may add seeds to the given runs of s. Apart from automatic seeds, it may if they
+// compare failures on the default seed; see followup.ForOutages.
+func (s *Spec) MayAddSeeds(runs []Run) bool {
+	if s.HasAutoSeeds() {
+		return true
+	}
+	withFailures := 0
+	for i := range runs {
+		r := &runs[i]
+		if r.origin.gives(seedName) || r.History != "" || r.DataDir != "" { // The names of files depend on the seeds.
+			return false
+		}
+		if r.Faults().HasFailures() {
+			withFailures++
+		}
+	}
+	return withFailures > 1 && s.given.impliesByDefaults()
+}
+
 // checkAutoSeeds rejects the settings that need to know all seeds in advance.
 func (s *Spec) checkAutoSeeds(runs []Run) error {
 	switch {

@@ -235,7 +235,7 @@ func (e *experiment) preview() *step {
 		}
 	}
 	total := e.plan.maxRuns
-	if total == 0 {
+	if total == 0 || total < e.finished+len(e.batch.jobs) { // A comparison of outages may add seeds to its plan.
 		s.Count = units.Plural(done, "run") + " finished"
 		return s
 	}

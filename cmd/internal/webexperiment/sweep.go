@@ -51,7 +51,7 @@ func planSweep(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	}
 	p := &plan{maxRuns: len(runs), preview: previewer.view, run: func(execute search.Executor) (*outcome, error) {
 		results, err := execute("", jobsOf(runs))
-		if err == nil && s.HasAutoSeeds() {
+		if err == nil && s.MayAddSeeds(runs) {
 			previewer.first = results
 			_, results, err = autoseed.Complete(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
 				return execute("adding seeds where the winner is open", jobsOf(more))

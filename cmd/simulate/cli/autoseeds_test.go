@@ -92,3 +92,26 @@ func TestAutoSeedsAreRefusedWhereTheyCannotApply(t *testing.T) {
 		}
 	}
 }
+
+func TestOutagesAreComparedOnEqualElectionsOrSeveralSeeds(t *testing.T) {
+	const crash = "run --distribution uniform --ops 1 --clients 2 --think 20ms --crash n1@150ms+300ms --duration 700ms --rpc-timeout 20ms "
+	const otherTimeouts = crash + "--protocol occ --election-timeout 100ms,200ms"
+	for _, c := range []struct {
+		line    string
+		several bool
+	}{
+		{crash + "--protocol 2pl,occ --election-timeout 200ms", false},
+		{otherTimeouts + " --seed 1", false},
+		{otherTimeouts + " --defaults 0.12.0", false},
+		{otherTimeouts, true},
+	} {
+		out, errs, code := command(shared, "", strings.Fields(c.line)...)
+		if code != exitOK || strings.Contains(oneLine(out), "mean of 5 seeds") != c.several || strings.Contains(out, "One seed") {
+			t.Errorf("%s: exit code %d, want several seeds: %v\n%s%s", c.line, code, c.several, out, errs)
+		}
+	}
+	dir := t.TempDir()
+	wantOutput(t, otherTimeouts+" --charts throughput --out "+dir, exitOK, "mean of 5 seeds")
+	wantOutput(t, "report "+dir, exitOK, "mean of 5 seeds")
+	wantOutput(t, "verify "+dir, exitOK, "10 runs reproduced")
+}

@@ -58,7 +58,9 @@ var caveatExamples = map[note.Kind]caveatExample{
 	finding.HiddenGroup:     {flaw: func(r *reports.Result) { r.Zones.Clients[0].Committed, r.Zones.Clients[1].Committed = 9500, 500 }},
 	finding.UnequalSettings: {flaw: func(r *reports.Result) { r.Execution.Commit = "coordinator-log" }},
 	finding.TradeOff:        {metric: "short.p99", classes: "short:1;long:1:ops=9", flaw: func(r *reports.Result) { r.Classes[1].Latency.P99NS *= 10 }},
-	finding.OneSeed:         {both: true, flaw: func(r *reports.Result) { fake.AddFault(r, result.Availability{}) }},
+	finding.OneSeed: {both: true, flaw: func(r *reports.Result) {
+		fake.AddFault(r, result.Availability{Backlog: &result.Backlog{Verdict: result.Draining}})
+	}},
 	finding.TooShort: {flaw: func(r *reports.Result) {
 		transient(r)
 		r.Evidence().Backlog.Grows, r.Starvation, r.Classes[1].Starvation = true, &result.Starvation{Unfinished: 1, LateUnfinished: 1}, &result.Starvation{Unfinished: 1, LateUnfinished: 1}

@@ -159,7 +159,11 @@ func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, 
 	cmd.output.part = cmd.part.part()
 	cmd.output.suggest = cmd.suggestions(c, s, all)
 	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: kind == variantSweep, Claim: &cmd.env.claim, Log: cmd.env.err}
-	if s.HasAutoSeeds() {
+	// Watch repeats and judges only the runs that a link names.
+	link := cmd.settings.parsedLink
+	isForWatch := cmd.linkBase != "" || link.Digest != "" || link.Goal != ""
+	addsSeeds := s.HasAutoSeeds() || kind == plainSweep && !isForWatch && s.MayAddSeeds(all)
+	if addsSeeds {
 		stored.Runs = seeds.Possible(all)
 	}
 	return &sweep{
@@ -171,7 +175,7 @@ func (cmd *runCommand) newSweep(c *cobra.Command, s *spec.Spec, all []spec.Run, 
 		output:     &cmd.output,
 		link:       linkReporter{env: cmd.env},
 		svg:        cmd.svg,
-		addsSeeds:  s.HasAutoSeeds() && !cmd.part.isSet(), // A part cannot see which winners are open.
+		addsSeeds:  addsSeeds && !cmd.part.isSet(), // A part cannot see which winners are open.
 		experiment: cmd.out != "" && !cmd.part.isSet() && kind != searchedSweep,
 	}, nil
 }

@@ -29,7 +29,7 @@ type sweep struct {
 	output     *output
 	link       linkReporter
 	svg        string // the file of --svg
-	addsSeeds  bool   // runs has only the first of the automatic seeds
+	addsSeeds  bool   // runs has only the first seeds; see spec.Spec.MayAddSeeds
 	// experiment says whether to write the files of outfiles.Sweep to the --out directory once it has all the
 	// runs. It is set only if the spec alone can reproduce those runs, so not with --part or --until.
 	experiment bool

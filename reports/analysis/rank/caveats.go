@@ -41,7 +41,7 @@ func (s Standing) Caveats(family int) finding.Caveats {
 	all = all.Judged(finding.Context{NoneRanked: s.Outcome == Unranked && family == 1})
 	compared := family > 1 || len(s.Variants) > 1
 	for _, v := range s.InRankOrder() {
-		if compared && len(v.Runs) == 1 && v.faulted() {
+		if compared && len(v.Runs) == 1 && v.faulted() && v.Runs[0].Availability.Backlog != nil {
 			all = append(all, finding.Caveat{Kind: finding.OneSeed, Side: v.PlainName, Backlog: v.Runs[0].Availability.Backlog})
 		}
 	}

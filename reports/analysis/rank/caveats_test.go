@@ -96,16 +96,21 @@ func TestTheWinnerOfAClassWithDedicatedClients(t *testing.T) {
 	want(t, "occ", outcome(950))
 }
 
-func TestOutagesOfOneSeedAreNotComparable(t *testing.T) {
+func TestRecoveryOfOneSeedIsNotComparable(t *testing.T) {
+	openLoop := func(r *result.Result) {
+		faulted(r)
+		r.Availability.Backlog = &result.Backlog{}
+	}
 	warned := func(runs ...*result.Result) bool {
 		c := Conclude(ByThroughput, runs)
 		return c.Standings[0].Caveats(len(c.Standings)).Has(finding.OneSeed)
 	}
-	want(t, "true", warned(run("a", 100, faulted), run("b", 100, faulted)))
-	want(t, "true", warned(run("a ops=1", 100, faulted), run("a ops=2", 100, faulted)))
-	want(t, "false", warned(run("a", 100, faulted)))
+	want(t, "true", warned(run("a", 100, openLoop), run("b", 100, openLoop)))
+	want(t, "true", warned(run("a ops=1", 100, openLoop), run("a ops=2", 100, openLoop)))
+	want(t, "false", warned(run("a", 100, faulted), run("b", 100, faulted)))
+	want(t, "false", warned(run("a", 100, openLoop)))
 	want(t, "false", warned(run("a", 100), run("b", 100)))
-	want(t, "false", warned(append(seeds("a", 1, []float64{1, 2}, faulted), seeds("b", 1, []float64{1, 2}, faulted)...)...))
+	want(t, "false", warned(append(seeds("a", 1, []float64{1, 2}, openLoop), seeds("b", 1, []float64{1, 2}, openLoop)...)...))
 }
 
 func TestARareClassThatStarvesIsNotHidden(t *testing.T) {

@@ -59,13 +59,13 @@ func TestOutagesHaveIntervalsOverSeeds(t *testing.T) {
 		}
 	}
 	// The half-width is 4.303 standard deviations over √3.
-	const row, warning = "2pl 800 ±24.8 1.50 s ±1.24 s ", "do not compare them; use --seed 1..5"
+	const row = "2pl 800 ±24.8 1.50 s ±1.24 s "
 	words := func(runs ...*result.Result) string { return strings.Join(strings.Fields(summaryOf(t, runs...)), " ") }
-	if text := words(runs...); !strings.Contains(text, row) || strings.Contains(text, warning) {
-		t.Errorf("three seeds: want %q and no warning:\n%s", row, text)
+	if text := words(runs...); !strings.Contains(text, row) {
+		t.Errorf("three seeds: want %q:\n%s", row, text)
 	}
-	if text := words(runs[0], runs[3]); strings.Contains(text, "±") || !strings.Contains(text, warning) {
-		t.Errorf("one seed: want a warning and no interval:\n%s", text)
+	if text := words(runs[0], runs[3]); strings.Contains(text, "±") {
+		t.Errorf("one seed: want no interval:\n%s", text)
 	}
 }
 

@@ -28,11 +28,20 @@ func Group(runs []spec.Run) (groups [][]spec.Run) {
 	return groups
 }
 
-// Possible returns all runs that automatic seeds may add to the first ones, after those. That is the order of their results.
+// outageSeeds is the number of seeds whose mean a comparison shows if its rows have had unequal elections.
+const outageSeeds = 5
+
+// Possible returns all runs that may be added to the first ones, after those. That is the order of their results.
+//
+// REQUIRES: spec.Spec.MayAddSeeds holds for the runs.
 func Possible(first []spec.Run) []spec.Run {
 	all := slices.Clone(first)
 	for _, row := range Group(first) {
-		for seed := rng.Seed(settingtable.FirstSeeds + 1); seed <= settingtable.MostSeeds; seed++ {
+		last := rng.Seed(settingtable.MostSeeds)
+		if len(row) == 1 { // Automatic seeds begin with several, so this is the default seed.
+			last = outageSeeds
+		}
+		for seed := rng.Seed(len(row) + 1); seed <= last; seed++ {
 			all = append(all, row[0].Clone())
 			all[len(all)-1].Seed = seed
 		}

@@ -15,14 +15,14 @@ import (
 	"interleave/sim/spec"
 )
 
-// Expand returns the runs of a spec that is stored in a directory. With automatic seeds, they include the added runs that the
+// Expand returns the runs of a spec that is stored in a directory. If seeds may be added, they include the added runs that the
 // directory has, so reading it does not depend on the rule that chose them.
 func Expand(dir string, s *spec.Spec) ([]spec.Run, error) {
 	runs, err := s.Expand()
 	if err != nil {
 		return nil, err
 	}
-	if !s.HasAutoSeeds() {
+	if !s.MayAddSeeds(runs) {
 		return withoutMerged(dir, s, runs), nil
 	}
 	possible := seeds.Possible(runs)
