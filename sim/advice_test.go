@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -270,6 +271,17 @@ var allAdvice = []advice{{
 		skewedKeys + "protocol=to keys=30 retry=fixed backoff=1ms requests=300",
 	},
 }, {
+	kind: finding.OutlastsLimit, phrase: "--pipeline", helped: progresses,
+	quick: oneShard + "protocol=foundationdb replication=quorum network=10ms ops=10 read=1 param=lifetime=100ms clients=3 warmup=0s requests=20 backoff=1s",
+	more:  []string{"protocol=foundationdb workload=tpcc replication=quorum network=50ms requests=300"},
+}, {
+	kind: finding.OutlastsLimit, phrase: "foundationdb.lifetime=", helped: progresses,
+	quick: oneShard + "protocol=foundationdb replication=quorum workload-param=op-think=6s read=1 clients=3 warmup=0s requests=20",
+	more:  []string{"protocol=foundationdb workload=tpcc replication=quorum network=300ms requests=100"},
+}, {
+	phrase: "even when it is alone): try a longer", helped: progresses, relaxed: map[string]string{"attempt-timeout": "300ms"},
+	quick: slowOps + "attempt-timeout=20ms warmup=0s requests=20",
+}, {
 	phrase: "near livelock", helped: func(before, after *reports.Result) bool { return after.Throughput > 2*before.Throughput },
 	more: []string{worldwide + "protocol=to keys=30 warmup=0s requests=3000 max-virtual-time=100s"},
 }, {
@@ -375,7 +387,7 @@ func (a advice) follow(t *testing.T, flags []string, text string) (runs [][]stri
 		flags = slices.DeleteFunc(flags, func(f string) bool { return strings.HasPrefix(f, m[1]+"=") })
 	}
 	for _, m := range printedFlag.FindAllStringSubmatch(set, -1) {
-		name, value := m[1], m[2]
+		name, value := m[1], cmp.Or(m[2], "true") // A boolean flag has no value.
 		if a.relaxed != nil {
 			runs = append(runs, append(slices.Clone(flags), name+"="+a.relaxed[name]))
 			continue

@@ -44,6 +44,7 @@ func (r *run) connect() {
 		spec: s, loop: r.loop, driver: &r.driver, window: &r.window, faults: &r.faults, report: report,
 		clients: r.clients, cluster: r.cluster, collector: r.collector, policies: r.policies,
 		slowestUncontended: r.slowestUncontended, lockTimer: longestLockTimer(r.workload, protocolTimer),
+		explainAbortsAlone: r.explainAbortsAlone,
 	}
 	r.liveness = liveness{
 		spec: s, loop: r.loop, driver: &r.driver, faults: &r.faults, report: report,

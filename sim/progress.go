@@ -91,6 +91,7 @@ type progressMonitor struct {
 
 	slowestUncontended time.Duration
 	lockTimer          time.Duration // see longestLockTimer
+	explainAbortsAlone func() message.Message
 
 	// A request counts as completed if it commits, rolls back, violates a constraint or misses its deadline.
 	lastCompleted event.Time    // time of the last completion; initially, when the clients started
@@ -246,9 +247,18 @@ func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Mes
 	if stuck := p.report.result.NeverCommitted(); len(stuck) == 1 && len(p.report.result.Classes) > 1 {
 		text += "; no request of class " + stuck[0].Name + " committed"
 	}
-	switch {
-	case reason == clienthook.TimeoutAbort:
+	if reason == clienthook.TimeoutAbort {
+		if p.spec.AttemptTimeout < p.slowestUncontended {
+			text += "; a request can take " + units.Duration(units.ThreeDigits(p.slowestUncontended)) + " even when it is alone"
+		}
 		return message.Sprintf("%s): try a longer %v", text, message.Setting("attempt-timeout"))
+	}
+	if own {
+		if why := p.explainAbortsAlone(); why != nil {
+			return message.Sprintf("%s): %v", text, why)
+		}
+	}
+	switch {
 	case p.spec.Clients == 1, p.spec.MPL == 1, reason == txnproto.RPCTimeout, reason == txnproto.LeaderChange:
 		return message.Text(text + ")")
 	// The protocol has registered this reason itself. An example is a limit on the age of a transaction.

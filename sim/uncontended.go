@@ -144,7 +144,10 @@ func protocolOf(s *spec.Run, fixed bool) (*txnproto.Protocol, txnproto.Params, e
 }
 
 // idleLatency describes the latency of a class on an idle cluster.
-type idleLatency struct{ mean, slowest time.Duration }
+type idleLatency struct {
+	mean, slowest time.Duration
+	gaveUp        bool // The protocol aborted every attempt of some request, for a reason of its own.
+}
 
 func (l idleLatency) threshold() time.Duration {
 	return max(metric.StarvationFactor*l.mean, idleMargin*l.slowest)
@@ -262,7 +265,7 @@ func (r *run) runPilot() ([]idleLatency, error) {
 	}
 	latencies := make([]idleLatency, len(r.pilot.classes))
 	for i, c := range r.pilot.classes {
-		latencies[i] = idleLatency{c.mean(), c.slowest}
+		latencies[i] = idleLatency{c.mean(), c.slowest, c.gaveUp}
 	}
 	return latencies, r.repl.Close()
 }
@@ -299,6 +302,7 @@ type pilotClass struct {
 	ended, committed, ops    int
 	endedTime, committedTime time.Duration
 	slowest                  time.Duration
+	gaveUp                   bool
 }
 
 func (p *pilot) needsMore(c pilotClass) bool {
@@ -345,6 +349,7 @@ func (p *pilot) RequestEnded(r *client.RequestRecord) {
 	c, latency := &p.classes[r.Class], r.End.Sub(r.Arrival)
 	c.ended, c.ops, c.endedTime = c.ended+1, c.ops+r.Ops, c.endedTime+latency
 	c.slowest = max(c.slowest, latency)
+	c.gaveUp = c.gaveUp || r.Ending == client.EndGivenUp && r.Reason >= txnproto.NumReasons
 	if r.Ending == client.EndCommitted {
 		c.committed, c.committedTime = c.committed+1, c.committedTime+latency
 	}

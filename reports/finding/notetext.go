@@ -28,6 +28,11 @@ func BackoffAdvice(a note.Args) message.Message {
 		message.SettingValue(a.Setting, a.Value), rounded(a.Limit), a.Changes.Advise("try"))
 }
 
+// TimeLimitAdvice is the text of an OutlastsLimit note, which also explains a livelock.
+func TimeLimitAdvice(a note.Args) message.Message {
+	return message.Sprintf("a transaction outlasts the protocol's %s of %s even when it is alone; %v", a.Subject, rounded(a.Limit), a.Changes.Advise("try"))
+}
+
 func (a fields) settingValue() message.Message { return message.SettingValue(a.Setting, a.Value) }
 
 // advice returns the changes that a note advises as an instruction, or nil if there are none.

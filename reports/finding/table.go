@@ -218,7 +218,7 @@ var (
 
 // Caveats on too little data.
 var (
-	// OneSeed says that a side is a single run with faults, whose outages have no confidence interval.
+	// OneSeed says that a side is a single run of an open loop with faults, which may recover or collapse by chance.
 	OneSeed = define("one-seed", row{caveat: oneSeed})
 	// TooShort says that a run is too short to show whether it is stable.
 	TooShort = define("too-short", row{caveat: func(c statement) string {
@@ -326,6 +326,8 @@ var (
 	NothingCommitted = define("nothing-committed", row{category: note.Remark, invalidates: ownAnswers, note: func(a fields) message.Message {
 		return message.Sprintf("no request committed in the window, so latency is not reported%v", use(a))
 	}})
+	// OutlastsLimit says that a run has livelocked because a transaction exceeds a time limit of its protocol, even without contention.
+	OutlastsLimit = define("outlasts-limit", row{category: note.Remark, severity: Detail, note: func(a fields) message.Message { return TimeLimitAdvice(a.Args) }})
 	// RareClass names a transaction class with too few requests in the measurement window.
 	RareClass = define("rare-class", row{category: note.Remark, note: func(a fields) message.Message {
 		return message.Sprintf("the measurement window is too short for class %s (requests: %d)%v", a.Subject, a.Count, use(a))

@@ -159,6 +159,14 @@ func TestProtocolThatNeverCommitsFails(t *testing.T) {
 	}
 }
 
+func TestTransactionThatOutlastsALimitIsNoBug(t *testing.T) {
+	const settings = "protocol=foundationdb distribution=uniform replication=quorum network=10ms ops=10 read=1 param=lifetime=100ms clients=3 requests=20 backoff=1s"
+	o, err := judge{pool.Engine(sim.Run), defaultTimeout}.try(t.Context(), caseOf(t, settings, "none"))
+	if err != nil || o.failure != nil || o.result.Verdict != reports.VerdictLivelocked {
+		t.Errorf("failure %v, error %v: want a livelock that is excused", o.failure, err)
+	}
+}
+
 func TestLackOfProgressWithoutFaults(t *testing.T) {
 	for verdict, want := range map[reports.Verdict]excuse{
 		reports.VerdictLivelocked: contention, reports.VerdictVirtualTimeBound: contention,

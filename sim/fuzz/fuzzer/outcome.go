@@ -11,7 +11,9 @@ import (
 
 	"interleave/internal/kernel/rng"
 	"interleave/reports"
+	"interleave/reports/finding"
 	"interleave/reports/result"
+	"interleave/reports/result/note"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
@@ -82,11 +84,17 @@ func (j judge) try(ctx context.Context, c Case) (outcome, error) {
 		return o, err
 	}
 	// Neither contention nor faults explain it if a single client cannot commit either.
-	if alone := j.alone(ctx, c); alone != nil && alone.Verdict.NoProgress() {
+	if alone := j.alone(ctx, c); alone != nil && alone.Verdict.NoProgress() && !outlastsLimit(alone) {
 		o.excuse = noExcuse
 		o.failure = &Failure{Kind: string(alone.Verdict), Message: "even with one client and no faults: " + alone.Why, Command: alone.Command, c: c}
 	}
 	return o, ctx.Err()
+}
+
+// outlastsLimit reports whether a run lacks progress because its transactions are too long for its protocol, which is no bug.
+func outlastsLimit(r *reports.Result) bool {
+	_, found := note.Find(r.NoteDetails, finding.OutlastsLimit)
+	return found
 }
 
 // ofLoad has the settings that decide how many requests compete, and when they are given up.
@@ -110,7 +118,7 @@ func (j judge) withExcuses(ctx context.Context, c Case) (outcome, error) {
 	o, err := j.execute(ctx, c)
 	if o.result != nil && !c.plan.HasFailures() {
 		// A run that reaches the time bound still completes requests, or it would have stalled. See also largeBackoff.
-		if v := o.result.Verdict; v == reports.VerdictLivelocked && !c.large || v == reports.VerdictVirtualTimeBound {
+		if v := o.result.Verdict; v == reports.VerdictLivelocked && (!c.large || outlastsLimit(o.result)) || v == reports.VerdictVirtualTimeBound {
 			o.failure, o.excuse = nil, contention
 		}
 		return o, nil
