@@ -372,3 +372,30 @@ func entryNames(results []*Result) (scenes [][]string) {
 	}
 	return scenes
 }
+
+func TestFailureShowsOnlyProhibitedAnomalies(t *testing.T) {
+	allowed := result.Anomaly{Name: "G2-item", Count: 1, Cycle: []string{"an allowed cycle"}}
+	prohibited := result.Anomaly{Name: "lost-update", Count: 1, Cycle: []string{"a prohibited cycle"}, Prohibited: true}
+	for _, c := range []struct {
+		verdict   result.Verdict
+		anomalies []result.Anomaly
+	}{
+		{result.VerdictIsolation, []result.Anomaly{allowed, prohibited}},
+		{result.VerdictInvariant, []result.Anomaly{allowed, prohibited}},
+		{result.VerdictInvariant, []result.Anomaly{allowed}},
+		{result.VerdictLivelocked, []result.Anomaly{allowed}},
+	} {
+		runs := fake.ThreeRuns()
+		runs[1].Verdict, runs[1].Isolation.Anomalies = c.verdict, c.anomalies
+		var summary, details strings.Builder
+		if err := errors.Join(WriteAnswer(&summary, runs, Width), WriteTable(&details, runs, Width)); err != nil {
+			t.Fatal(err)
+		}
+		if text := summary.String(); strings.Contains(text, "an allowed cycle") || strings.Contains(text, "a prohibited cycle") != (len(c.anomalies) == 2) {
+			t.Errorf("%s: want only the prohibited cycles:\n%s", c.verdict, text)
+		}
+		if strings.Contains(details.String(), "an allowed cycle") != (c.verdict == result.VerdictInvariant) {
+			t.Errorf("%s: the details must have the allowed cycles only beside a broken invariant:\n%s", c.verdict, &details)
+		}
+	}
+}

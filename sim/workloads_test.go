@@ -24,7 +24,7 @@ func TestTPCC(t *testing.T) {
 		r := runWith(t, "workload=tpcc", "protocol="+protocol, "clients=12", "warmup=0s", "requests=200",
 			"workload-param=warehouses=1", "workload-param=transactions=new-order=40,payment=30,delivery=20,order-status=5,stock-level=5")
 		if protocol == "rc" {
-			if r.Verdict != reports.VerdictInvariant || !strings.HasPrefix(r.Why, "TPC-C consistency condition 10") {
+			if r.Verdict != reports.VerdictInvariant || !strings.HasPrefix(r.Why, "TPC-C consistency condition 10") || !strings.Contains(r.Why, "an order was delivered twice") {
 				t.Errorf("rc: %s %s, want an order that is delivered twice", r.Verdict, r.Why)
 			}
 			continue

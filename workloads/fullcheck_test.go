@@ -80,7 +80,7 @@ func (a fullAudit) checkCustomers(d *districtBooks) {
 		p, b := place{d.warehouse, d.district, id}, d.customers[id]
 		c := a.w.customer.unpack(a.row(p, tableCustomer, id).Value)
 		if want := b.delivered - (tpccInitialPayment + b.paid); c[customerBalance] != want {
-			a.fail(10, p, "C_BALANCE is %d cents: want %d (deliveries minus payments)", c[customerBalance], want)
+			a.fail(10, p, "%sC_BALANCE is %d cents: want %d (deliveries minus payments)", b.causeOfBalance(c), c[customerBalance], want)
 		}
 		if got := c[customerBalance] + c[customerYTD]; got != b.delivered {
 			a.fail(12, p, "C_BALANCE + C_YTD_PAYMENT is %d cents, but the delivered order lines sum to %d", got, b.delivered)

@@ -71,9 +71,10 @@ type districtBooks struct {
 
 // customerBooks sums up what a run has added to a customer.
 type customerBooks struct {
-	paid      int64 // sum(H_AMOUNT)
-	payments  int64 // rows in HISTORY
-	delivered int64 // sum(OL_AMOUNT) of delivered lines
+	paid       int64 // sum(H_AMOUNT)
+	payments   int64 // rows in HISTORY
+	delivered  int64 // sum(OL_AMOUNT) of delivered lines
+	deliveries int64 // the orders that have a carrier
 }
 
 // fail records a violation of a numbered condition.
@@ -246,6 +247,10 @@ func (a *tpccAudit) checkLines(d *districtBooks, id int64, o record) (lines int6
 	if id <= tpccOrders {
 		last = linesAtStart(d.warehouse, d.district, id) // inserted reports any others
 	}
+	books := d.customers[o[orderCustomer]]
+	if o[orderCarrier] != 0 {
+		books.deliveries++
+	}
 	for line := int64(1); line <= last; line++ {
 		row := a.row(d.place, tableOrderLine, lineOf(id, line))
 		if !row.Exists {
@@ -257,11 +262,10 @@ func (a *tpccAudit) checkLines(d *districtBooks, id int64, o record) (lines int6
 			a.fail(7, d.place, "order %d, line %d: only one of OL_DELIVERY_D and O_CARRIER_ID is null", id, line)
 		}
 		if l[lineDelivered] != 0 {
-			c := d.customers[o[orderCustomer]]
-			c.delivered += l[lineAmount]
-			d.customers[o[orderCustomer]] = c
+			books.delivered += l[lineAmount]
 		}
 	}
+	d.customers[o[orderCustomer]] = books
 	return lines
 }
 
@@ -285,7 +289,7 @@ func (a *tpccAudit) checkCustomers(d *districtBooks) {
 		p, b := place{d.warehouse, d.district, id}, d.customers[id]
 		c := a.w.customer.unpack(a.row(p, tableCustomer, id).Value)
 		if want := b.delivered - (tpccInitialPayment + b.paid); c[customerBalance] != want {
-			a.fail(10, p, "C_BALANCE is %d cents: want %d (deliveries minus payments)", c[customerBalance], want)
+			a.fail(10, p, "%sC_BALANCE is %d cents: want %d (deliveries minus payments)", b.causeOfBalance(c), c[customerBalance], want)
 		}
 		if got := c[customerBalance] + c[customerYTD]; got != b.delivered {
 			a.fail(12, p, "C_BALANCE + C_YTD_PAYMENT is %d cents, but the delivered order lines sum to %d", got, b.delivered)
@@ -294,6 +298,14 @@ func (a *tpccAudit) checkCustomers(d *districtBooks) {
 			a.corrupt(p, "C_PAYMENT_CNT is %d, but HISTORY has %d rows", c[customerPayments], want)
 		}
 	}
+}
+
+// causeOfBalance begins the description of a wrong balance with its cause, or returns "" if the customer's row does not show it.
+func (b customerBooks) causeOfBalance(customer record) string {
+	if customer[customerDeliveries] > b.deliveries {
+		return "an order was delivered twice, so "
+	}
+	return ""
 }
 
 // checkWarehouse checks conditions 1, 8 and 9.

@@ -235,6 +235,8 @@ type Anomaly struct {
 	Count   uint64   `json:"count"`              // the number of dependency cycles found, which may share transactions; of reads for G1a and G1b; of contradictions for inconsistent
 	Cycle   []string `json:"cycle"`              // the shortest dependency cycle, with one line for each edge
 	AtLeast bool     `json:"at_least,omitempty"` // true if counting stopped at a limit, so that the count is a lower bound
+	// Prohibited is true if that cycle violates the promised level, since version 0.13.
+	Prohibited bool `json:"prohibited,omitempty"`
 }
 
 // BrokenInvariant is the name of the Anomaly that records a violated workload invariant in a run that

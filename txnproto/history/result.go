@@ -70,12 +70,16 @@ func (r *Result) Verdict() string {
 		return "ok"
 	}
 	for i := range r.Anomalies {
-		a := &r.Anomalies[i]
-		if len(a.Against) > 0 || a.Kind == Inconsistent || r.Promises == nil && slices.Contains(a.Breaks, r.Promised) {
+		if a := &r.Anomalies[i]; r.Prohibits(a) {
 			return a.Kind.String()
 		}
 	}
 	return "not " + r.Broken().String()
+}
+
+// Prohibits reports whether an anomaly of the history breaks a promised level.
+func (r *Result) Prohibits(a *Anomaly) bool {
+	return len(a.Against) > 0 || a.Kind == Inconsistent || r.Promises == nil && slices.Contains(a.Breaks, r.Promised)
 }
 
 // Broken returns the weakest promised level that was violated. It is meaningful only if OK is false.

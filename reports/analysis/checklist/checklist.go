@@ -56,7 +56,7 @@ func Anomalies(h *history.Result) (all []result.Anomaly) {
 		}
 		shown[a.Kind] = true
 		lines := strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n")
-		all = append(all, result.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind].N), Cycle: lines, AtLeast: counts[a.Kind].AtLeast})
+		all = append(all, result.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind].N), Cycle: lines, AtLeast: counts[a.Kind].AtLeast, Prohibited: h.Prohibits(a)})
 	}
 	return all
 }

@@ -29,7 +29,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	}
 	results = result.WithLosses(result.Printable(results))
 	t := runTables{&runtext.Writer{Set: runset.New(results), Printer: prose.For(w, width)}}
-	heading, verdicts := t.Heading()+t.Sentences(t.Machines()), t.FailedRuns()+t.upperBoundExamples()
+	heading, verdicts := t.Heading()+t.Sentences(t.Machines()), t.FailedRuns()+t.allowedAnomalies()
 	if t.Results, _ = result.Finished(results); len(t.Results) == 0 {
 		_, err := io.WriteString(w, heading+"\n"+verdicts)
 		return err
@@ -92,11 +92,12 @@ func (t runTables) summary() string {
 
 func shortDigest(d string) string { return d[:min(len(d), 8)] }
 
-// upperBoundExamples shows the anomalies of the first run without isolation that has any.
-func (t runTables) upperBoundExamples() string {
+// allowedAnomalies shows the anomalies of the first run that has any, and that has no isolation or too little for its invariant.
+func (t runTables) allowedAnomalies() string {
 	for _, r := range t.Results {
-		if runset.AnomalousUpperBound(r) && r.Verdict == result.VerdictOK {
-			return t.Wrap("Anomalies of "+t.Name(r)+":") + t.AnomalyExamples(r)
+		mayExplainInvariant := r.Verdict == result.VerdictInvariant && len(r.Isolation.Anomalies) > 0
+		if mayExplainInvariant || runset.AnomalousUpperBound(r) && r.Verdict == result.VerdictOK {
+			return t.Wrap("Anomalies of "+t.Name(r)+":") + t.AnomalyExamples(r.Isolation.Anomalies)
 		}
 	}
 	return ""

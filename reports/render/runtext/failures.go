@@ -24,7 +24,7 @@ func (w *Writer) FailedRuns() string {
 			text = w.Style.Bad("INCOMPLETE") + "  " + w.Name(r) + ": " + r.Why
 		}
 		b.WriteString(w.Wrap(strings.TrimRight(text, " ")))
-		b.WriteString(w.AnomalyExamples(r))
+		b.WriteString(w.AnomalyExamples(violations(r)))
 		for _, l := range r.Laws {
 			if !l.OK {
 				b.WriteString("  " + prose.Wrap("failed check: "+l.Label()+": "+units.Digits(l.Expected)+" expected, "+units.Digits(l.Measured)+" measured", w.Width-2, "    ") + "\n")
@@ -39,10 +39,20 @@ func (w *Writer) FailedRuns() string {
 	return b.String()
 }
 
-// AnomalyExamples shows the smallest dependency cycle of each anomaly of a run.
-func (w *Writer) AnomalyExamples(r *result.Result) string {
+// violations returns the anomalies that have failed a run. Those that its isolation level allows need have nothing to do with
+// its failure. If the result does not say which have violated the level, any of them may have.
+func violations(r *result.Result) []result.Anomaly {
+	prohibited := slices.DeleteFunc(slices.Clone(r.Isolation.Anomalies), func(a result.Anomaly) bool { return !a.Prohibited })
+	if len(prohibited) == 0 && r.Verdict == result.VerdictIsolation {
+		return r.Isolation.Anomalies
+	}
+	return prohibited
+}
+
+// AnomalyExamples shows the smallest dependency cycle of each anomaly.
+func (w *Writer) AnomalyExamples(anomalies []result.Anomaly) string {
 	var b strings.Builder
-	for _, a := range r.Isolation.Anomalies {
+	for _, a := range anomalies {
 		b.WriteString("  " + label.CountedAnomaly(a.Name, &a) + ", smallest example:\n")
 		for _, edge := range a.Cycle {
 			b.WriteString("    " + prose.Wrap(edge, w.Width-4, "      ") + "\n")
