@@ -12,8 +12,8 @@ type Changes struct {
 	Same, Different int  // the numbers of runs with equal and with different digests
 	Worse           bool // a metric has regressed, the work differs, a run has started to fail, or a run is missing
 	Unjudged        bool // a metric has changed, but a single seed gives no confidence interval to test the change
-	// Inconclusive says that a metric is much worse, but that the results cannot confirm it as a
-	// regression. Such a comparison is not a pass.
+	// Inconclusive says that a metric is worse by more than the tolerance, but that the results can neither confirm nor
+	// dismiss that loss. Such a comparison is not a pass.
 	Inconclusive bool
 
 	report regress.Report
@@ -26,8 +26,8 @@ type Changes struct {
 // A metric has regressed if it is worse by more than the tolerance and the change is statistically significant.
 // The tolerance is relative to the old value, except for a metric that is itself a ratio, where it is an absolute
 // difference. The tests use the variation between seeds and the runs' own confidence intervals, and have a
-// family-wise error rate of 1% over all metrics and runs. A large change that the tests cannot confirm makes the
-// comparison Inconclusive. docs/reference/experiments.md has the rules.
+// family-wise error rate of 1% over all metrics and runs. A loss that the tests can neither confirm nor dismiss makes
+// the comparison Inconclusive. docs/reference/experiments.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	report, err := regress.Compare(old, new, regress.Uniform(tolerance))
 	if err != nil {
@@ -49,8 +49,7 @@ func (c *Changes) Text(width int) string {
 // Findings returns a line for each regression, failure and missing run.
 func (c *Changes) Findings() []string { return c.plain().FindingLines() }
 
-// Unconfirmed returns a line for each metric that is worse but not confirmed as a regression. Those that make the
-// comparison Inconclusive come first.
+// Unconfirmed returns a line for each configuration that makes the comparison Inconclusive.
 func (c *Changes) Unconfirmed() []string { return c.plain().UnconfirmedLines() }
 
 // ChangedSettings lists the settings in which runs differ from their counterparts, each with its

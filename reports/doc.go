@@ -28,11 +28,11 @@
 // Bonferroni correction. Percentiles and availability are tested on a logarithmic scale. If a run ends before it
 // recovers, or a class starves without a commit, the time until the end of the run stands in for the value.
 //
-// A large change is also a regression if, for every seed, the old and the new run are clearly separated. The
+// A loss is also a regression if, for every seed, the old and the new run are clearly separated. The
 // criteria below are too strict to be met by a few chance stalls, such as deadlock timeouts:
 //
-//   - Throughput: the baseline has 100 commits, and its mean exceeds the peak of the new run's time
-//     series.
+//   - Throughput: the baseline has 100 commits, and the peak of the new run's time series is over
+//     20% below the baseline's mean.
 //   - Mean latency: both runs have 100 commits, and the new median attempt takes over twice the
 //     baseline's p99 latency.
 package reports

@@ -79,6 +79,15 @@ func Time(ctx context.Context, old, new string, args []string, pairs int, progre
 	return speed, results, nil
 }
 
+// Results returns the results of simulate run with the arguments, as the program executes it.
+func Results(ctx context.Context, program string, args []string) ([]*reports.Result, error) {
+	text, _, err := run(ctx, program, args)
+	if err != nil {
+		return nil, err
+	}
+	return reports.ReadJSON(bytes.NewReader(text))
+}
+
 // run returns the results that the program writes, and the processor time that it and its
 // workers took.
 func run(ctx context.Context, program string, args []string) ([]byte, time.Duration, error) {

@@ -38,6 +38,8 @@ type night struct {
 	entry  entry
 	report report
 	files  map[string][]*reports.Result // the results that join the baseline, by the names of their files
+	// further holds the runs on further seeds, by the names of their files in the directory of tonight.
+	further map[string][]*reports.Result
 	// upgraded says that tonight replaces the baseline, whose version differs although its runs do not.
 	upgraded bool
 }
@@ -137,7 +139,10 @@ func (n *night) compareWithBaseline(ctx context.Context, base *entry) error {
 	if err != nil {
 		return err
 	}
-	improved := n.compareMetrics(title, matches)
+	improved, err := n.compareMetrics(ctx, title, matches)
+	if err != nil {
+		return err
+	}
 	added := n.compareSpecs(title)
 	if err := n.benchmark(ctx, base); err != nil || !r.passes() {
 		return err
@@ -198,7 +203,7 @@ func (n *night) matchBaseline(ctx context.Context) ([]regress.Match, error) {
 	for i := range matches {
 		m := &matches[i]
 		var err error
-		if m.New, err = n.runner.sample(ctx, m.New.Runs, m.Old[0].Runs); err != nil {
+		if m.New, err = n.runner.sample(ctx, m.New.Runs, m.Old[0].Runs[0]); err != nil {
 			return nil, err
 		}
 		n.report.failures(m.New.AtLoad)
@@ -211,12 +216,15 @@ func (n *night) matchBaseline(ctx context.Context) ([]regress.Match, error) {
 }
 
 // compareMetrics tests the runs that the baseline has too, and returns the metrics that have improved.
-func (n *night) compareMetrics(title string, matches []regress.Match) metricsOf {
+func (n *night) compareMetrics(ctx context.Context, title string, matches []regress.Match) (metricsOf, error) {
 	if matches == nil {
-		return nil
+		return nil, nil
 	}
 	r, d := &n.report, n.dir
-	rep := regress.CompareMatched(matches, n.job.Tolerance)
+	rep, err := n.settle(ctx, matches)
+	if err != nil {
+		return nil, err
+	}
 	r.comparison(comparison{title: title, ofBaseline: true, View: r.view(rep), cause: causeOf(rep, n.executableSinceBaseline())})
 	for _, e := range slices.Backward(d.entries) {
 		if len(d.gains) > 0 && len(e.Improved) > 0 {
@@ -235,7 +243,7 @@ func (n *night) compareMetrics(title string, matches []regress.Match) metricsOf 
 		r.suspect = &suspectRange{since: since, title: since.label("the baseline"), settings: runset.Arguments(changes.CommandOf(f))}
 	}
 	n.entry.Regressed = assessedAs(regress.Regression, rep)
-	return assessedAs(regress.Improvement, rep)
+	return assessedAs(regress.Improvement, rep), nil
 }
 
 // compareSpecs reports the runs that only the baseline or only tonight has, and returns the latter.
@@ -275,11 +283,10 @@ func (n *night) protect(ctx context.Context, matches []regress.Match, improved m
 		if improved[key] == nil {
 			continue
 		}
-		fresh, err := n.runner.resample(ctx, m, len(n.dir.entries))
+		fresh, err := n.runSeeds(ctx, &m, seedsAfter(m.New.Runs, len(m.New.Runs)))
 		if err != nil {
 			return err
 		}
-		r.failures(slices.Concat(fresh.Runs, fresh.AtLoad))
 		if !r.passes() {
 			clear(n.files)
 			return nil
@@ -327,7 +334,7 @@ func (n *night) compareWithPrevious(e *entry) {
 	}
 	rep := regress.CompareMatched(matches, n.job.Tolerance)
 	if rep.Worse() && r.findings == nil || rep.Inconclusive() && !r.inconclusive && r.findings == nil {
-		if e.Verdict == passed { // What a rejected change has gained is no loss when it is undone.
+		if e.Verdict == passed && rep.Worse() { // What a rejected change has gained is no loss when it is undone.
 			r.announce(title, "That night had better results, but they were not a confirmed improvement.")
 		}
 		return

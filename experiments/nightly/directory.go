@@ -19,6 +19,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/input"
 	"interleave/internal/base/outdir"
+	"interleave/internal/base/protofile"
 	"interleave/reports"
 	"interleave/sim/pool/store"
 )
@@ -30,8 +31,10 @@ import (
 //	nights/ID/report.txt      the night's report
 //	nights/ID/added.json      later nights' results for runs that were added to the spec
 //	nights/ID/improved-*      later nights' results for confirmed improvements
+//	nights/ID/further*.json   the runs on further seeds, of the night and of its baseline
+//	nights/ID/protocols/      the source of the protocols in files
 //	nights/ID/interrupted/    runs of interrupted jobs that this night could not reuse
-//	nights/ID/simulate        the executable, for the baseline and the latest night
+//	nights/ID/simulate        the executable, for the baseline, its improvements and the latest night
 //	unfinished/runs-HASH/     a sweep store with the runs of a night that is not yet recorded
 //	.simulate-staging/        files being written; the next job discards them
 //	trend.html, report.*      derived; rewritten by each job
@@ -45,14 +48,16 @@ type directory struct {
 }
 
 const (
-	historyFile   = "history.jsonl"
-	resultsFile   = "results.json"
-	addedFile     = "added.json"
-	nightsDir     = "nights"
-	unfinishedDir = "unfinished"
-	storePrefix   = "runs-" // of the stores in unfinishedDir
-	stagingDir    = ".simulate-staging/night"
-	stagingFile   = ".simulate-staging/file"
+	historyFile         = "history.jsonl"
+	resultsFile         = "results.json"
+	addedFile           = "added.json"
+	furtherFile         = "further.json"
+	furtherBaselineFile = "further-baseline.json"
+	nightsDir           = "nights"
+	unfinishedDir       = "unfinished"
+	storePrefix         = "runs-" // of the stores in unfinishedDir
+	stagingDir          = ".simulate-staging/night"
+	stagingFile         = ".simulate-staging/file"
 
 	maxHistoryBytes = 64 << 20 // bytes of the history.jsonl of a nightly job
 )
@@ -191,7 +196,7 @@ func (d *directory) writeResults(name string, results []*reports.Result, commit 
 	return d.write(name, text.Bytes())
 }
 
-// stage writes tonight's executable and results, and returns the results as later nights will
+// stage writes tonight's executable, protocols and results, and returns the results as later nights will
 // read them.
 func (d *directory) stage(executable string, results []*reports.Result, commit string) ([]*reports.Result, error) {
 	from, err := os.Open(executable)
@@ -201,6 +206,14 @@ func (d *directory) stage(executable string, results []*reports.Result, commit s
 	defer from.Close()
 	if err := d.writeFrom(filepath.Join(stagingDir, executableFile), from, 0o777); err != nil {
 		return nil, err
+	}
+	for _, f := range protofile.Loaded() {
+		for name, text := range f.Sources { // order: separate files
+			file := d.path(stagingDir, store.ProtocolsDir, f.Name, name)
+			if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(text), 0o666)); err != nil {
+				return nil, err
+			}
+		}
 	}
 	if err := d.writeResults(filepath.Join(stagingDir, resultsFile), results, commit); err != nil {
 		return nil, err
@@ -299,17 +312,22 @@ func (d *directory) clearUnfinished() error {
 	return nil
 }
 
-// pruneExecutables removes the executables that no benchmark will need. Results stay.
+// pruneExecutables removes the executables that no later night will run. Results stay.
 func (d *directory) pruneExecutables() error {
 	base := d.baseline()
 	if base == nil {
 		return nil // the user may still repair the history
 	}
-	latest := d.latest()
+	needed := map[string]bool{base.ID: true, d.latest().ID: true}
+	for _, gains := range d.gains { // order: into a map
+		for _, g := range gains {
+			needed[g.night] = true
+		}
+	}
 	nights, err := os.ReadDir(d.path(nightsDir))
 	var unused []string
 	for _, n := range nights {
-		if n.IsDir() && n.Name() != base.ID && n.Name() != latest.ID {
+		if n.IsDir() && !needed[n.Name()] {
 			unused = append(unused, nightsDir+"/"+n.Name()+"/"+executableFile)
 		}
 	}

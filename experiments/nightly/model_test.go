@@ -41,10 +41,10 @@ func modelled(of func(spec.Run) measures) pool.Engine {
 	}
 }
 
-// withRates is a build with one throughput on the seeds of a spec, and another on all other seeds.
+// withRates is a build with one throughput on the first seed, and another on all other seeds.
 func withRates(onSpec, elsewhere float64) pool.Engine {
 	return modelled(func(r spec.Run) measures {
-		if r.Seed > 1000 {
+		if r.Seed > 1 {
 			return measures{elsewhere, 1e6, 2e6, 0.002}
 		}
 		return measures{onSpec, 1e6, 2e6, 0.002}

@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -29,8 +30,8 @@ import (
 // unusable baseline.
 var ErrRegression = errors.New("regression detected")
 
-// ErrInconclusive is the outcome of a recorded night without findings in which a metric is much
-// worse, but the runs cannot confirm a regression, or in which some runs cannot rule one out.
+// ErrInconclusive is the outcome of a recorded night without findings in which even further seeds
+// neither confirm nor dismiss a loss, or in which some runs cannot rule one out.
 var ErrInconclusive = errors.New("inconclusive comparison")
 
 // Job is the configuration of one night.
@@ -102,7 +103,7 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &night{job: j, dir: d, runner: x, report: report{job: j}, files: map[string][]*reports.Result{}}
+	n := &night{job: j, dir: d, runner: x, report: report{job: j}, files: map[string][]*reports.Result{}, further: map[string][]*reports.Result{}}
 	if d.baseline() != nil {
 		n.baseline, n.errBaseline = d.readBaseline()
 	}
@@ -136,6 +137,11 @@ func (j *Job) record(ctx context.Context, d *directory) (*report, error) {
 	}
 	if err != nil {
 		return nil, err
+	}
+	for file, results := range n.further { // order: separate files
+		if err := d.writeResults(filepath.Join(stagingDir, file), results, ""); err != nil {
+			return nil, err
+		}
 	}
 	if err := d.commit(n.entry, &n.report, n.files); err != nil || !n.upgraded || !n.report.passes() {
 		return &n.report, err

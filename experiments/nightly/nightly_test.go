@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/experiments/builds"
 	"interleave/internal/base/shell"
 	"interleave/internal/testutil/platform"
 	"interleave/reports"
@@ -39,13 +40,14 @@ type fixture struct {
 	benchmark            []string
 	invocation, commit   string
 	git                  bool
-	executed             int // runs of the last night
+	builds               map[string]pool.Engine // of the recorded nights, by their IDs
+	executed             int                    // runs of the last night
 }
 
 func newFixture(t *testing.T) *fixture {
 	work := t.TempDir()
 	return &fixture{
-		t: t, work: work, dir: filepath.Join(work, "nightly"), engine: withFsync("500us"), tolerance: 0.05, format: Details,
+		t: t, work: work, dir: filepath.Join(work, "nightly"), engine: withFsync("500us"), tolerance: 0.05, format: Details, builds: map[string]pool.Engine{},
 		spec: smallSpec + "protocol: 2pl\nseed: [1..3]\n", now: time.Date(2027, 1, 1, 2, 0, 0, 0, time.UTC),
 	}
 }
@@ -53,6 +55,7 @@ func newFixture(t *testing.T) *fixture {
 // clone returns a job that continues from a copy of f's directory.
 func (f *fixture) clone() *fixture {
 	c := *f
+	c.builds = maps.Clone(f.builds)
 	c.work = f.t.TempDir()
 	c.dir = filepath.Join(c.work, "nightly")
 	must(f.t, os.CopyFS(c.dir, os.DirFS(f.dir)))
@@ -117,8 +120,27 @@ func (f *fixture) run(ctx context.Context) (string, error) {
 		Budget: f.budget, Benchmark: f.benchmark, Invocation: suggest.Program{Invocation: f.invocation}, Commit: f.commit, Git: f.git,
 		Out: &out, Now: func() time.Time { return f.now },
 	}
+	runProgram = f.runEarlierBuild
+	defer func() { runProgram = programs.Results }()
 	err := j.Run(ctx)
+	if nights, _ := filepath.Glob(filepath.Join(f.dir, nightsDir, f.now.Format(time.DateOnly)+"*")); nights != nil {
+		f.builds[filepath.Base(nights[len(nights)-1])] = f.engine
+	}
 	return out.String(), err
+}
+
+// runEarlierBuild stands in for the executable of an earlier night.
+func (f *fixture) runEarlierBuild(ctx context.Context, program string, args []string) ([]*reports.Result, error) {
+	if _, err := os.Stat(program); err != nil {
+		return nil, err
+	}
+	s := spec.New()
+	must(f.t, s.Load(args[1], []byte(readFile(f.t, args[1]))))
+	must(f.t, s.Set("seed", args[len(args)-1]))
+	runs, err := s.Expand()
+	must(f.t, err)
+	r, err := f.builds[filepath.Base(filepath.Dir(program))](ctx, runs[len(runs)-1], sim.Options{})
+	return []*reports.Result{r}, err
 }
 
 // expect runs a night that must be recorded, with the outcome want.
@@ -291,20 +313,6 @@ func TestReplacedRunsFailUntilAccepted(t *testing.T) {
 	}
 	f.accept("fewer clients")
 	f.expect(nil, "No regressions.", "3 runs, identical to the baseline")
-}
-
-func TestInconclusiveNightRecursUntilAccepted(t *testing.T) {
-	f := newFixture(t)
-	f.spec = smallSpec + "protocol: 2pl\n"
-	f.expect(nil)
-	f.engine = after(f.engine, func(_ spec.Run, r *reports.Result) { r.Digest, r.Latency.P99NS = "other", 3*r.Latency.P99NS })
-	for range 2 {
-		wantText(t, verdictOf(f.expect(ErrInconclusive, "--accept")), "Inconclusive", "INCONCLUSIVE  2pl under uniform keys: p99 latency +200%")
-	}
-	wantText(t, f.file(historyFile), `"verdict":"inconclusive"`)
-	wantText(t, f.file(trendFile), ">Inconclusive<", "p99 latency")
-	f.accept("a longer tail is expected")
-	f.expect(nil, "No regressions.")
 }
 
 func TestChangedVersion(t *testing.T) {

@@ -239,7 +239,7 @@ func (r *report) verdict() verdict {
 	case r.findings != nil:
 		return verdict{worse, "Regressions or failures:", ErrRegression}
 	case r.inconclusive:
-		return verdict{inconclusive, "Inconclusive: large changes could not be tested.", ErrInconclusive}
+		return verdict{inconclusive, "Inconclusive: a loss is neither confirmed nor dismissed.", ErrInconclusive}
 	case r.withheld != nil && r.first:
 		return verdict{inconclusive, baselineRecorded + ", but it cannot guard every configuration:", ErrInconclusive}
 	case r.withheld != nil:

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
-	"interleave/internal/kernel/rng"
 	"interleave/reports"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
@@ -61,40 +60,24 @@ func (x *runner) execute(ctx context.Context, runs []spec.Run) ([]*reports.Resul
 	return results, nil
 }
 
-// sample completes the results of a configuration with runs at the loads of the baseline's, where its peak has moved.
-func (x *runner) sample(ctx context.Context, results, baseline []*reports.Result) (regress.Sample, error) {
+// sample completes the results of a configuration with runs at the load of a run of the baseline, if its peak has moved.
+func (x *runner) sample(ctx context.Context, results []*reports.Result, baseline *reports.Result) (regress.Sample, error) {
 	found := func(r *reports.Result) bool { return r.Peak != nil && r.Peak.Shape != result.PeakNone }
 	var runs []spec.Run
 	moved := false
-	for i, r := range results {
-		if !found(r) || !found(baseline[i]) {
+	for _, r := range results {
+		if !found(r) || !found(baseline) {
 			return sampleOf(results), nil
 		}
 		run := x.executed[runset.RequestedCommand(r)]
-		runs = append(runs, spec.AtLoad(&run, baseline[i].Peak.Clients))
-		moved = moved || r.Peak.Clients != baseline[i].Peak.Clients
+		runs = append(runs, spec.AtLoad(&run, baseline.Peak.Clients))
+		moved = moved || r.Peak.Clients != baseline.Peak.Clients
 	}
 	if !moved {
 		return sampleOf(results), nil
 	}
 	atLoad, err := x.execute(ctx, runs)
 	return regress.Sample{Runs: results, AtLoad: atLoad}, err
-}
-
-// resample repeats m.New on other seeds. Each positive draw has its own.
-func (x *runner) resample(ctx context.Context, m regress.Match, draw int) (regress.Sample, error) {
-	const stride = 7_000_003 // far from the seeds that specs and searches use
-	var runs []spec.Run
-	for _, r := range m.New.Runs {
-		run := x.executed[runset.RequestedCommand(r)]
-		run.Seed += stride * rng.Seed(draw)
-		runs = append(runs, run)
-	}
-	results, err := x.execute(ctx, runs)
-	if err != nil {
-		return regress.Sample{}, err
-	}
-	return x.sample(ctx, results, m.Old[0].Runs)
 }
 
 // missingRuns returns an error that lists the runs without a result. Such a night is not recorded:

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/reports"
 	"interleave/reports/analysis/regress"
 	"interleave/sim"
 	"interleave/sim/pool"
@@ -32,11 +33,9 @@ func BenchmarkPlantedLosses(b *testing.B) {
 	matches := match(first, first)
 	pools := make([]regress.Sample, len(matches))
 	for i, m := range matches {
-		for draw := range draws {
-			fresh, err := x.resample(b.Context(), m, draw+1)
-			must(b, err)
-			pools[i].Runs = append(pools[i].Runs, fresh.Runs...)
-		}
+		n := &night{job: j, runner: x, further: map[string][]*reports.Result{}}
+		pools[i], err = n.runSeeds(b.Context(), &m, seedsAfter(m.New.Runs, draws*seeds))
+		must(b, err)
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	fails := func(planted int, loss float64) bool {

@@ -155,8 +155,7 @@ func TestFailedCheckOnNewSeedsFailsTheNight(t *testing.T) {
 			r.Verdict = reports.VerdictIsolation
 		}
 	})
-	f.expect(ErrRegression, "FAILED", "--seed 7000004")
-	f.expect(ErrRegression, "FAILED", "--seed 14000007")
+	f.expect(ErrRegression, "FAILED", "--seed 2")
 	f.nightAt(1000, nil)
 }
 

@@ -54,8 +54,8 @@ significant increase of 10% or more is a regression.
 
 The exit code is 1 on a regression, weaker isolation or durability, a new
 anomaly, different work (such as more rollbacks), or a run that is missing,
-newly failing or newly unstable. It is 3 if a metric is much worse but the
-results cannot confirm it, or if both sides are unstable or otherwise invalid.`,
+newly failing or newly unstable. It is 3 if a loss can be neither confirmed nor
+dismissed, or if both sides are unstable or otherwise invalid.`,
 		Example: `  simulate run --format json > old.json
   simulate run --fsync 1ms --format json > new.json
   simulate compare old.json new.json

@@ -31,7 +31,7 @@ func TestAlarms(t *testing.T) {
 		crash  = "protocol=2pl distribution=uniform clients=2 shards=1 ops=2 fsync=10ms duration=8s fault=crash:leader0@1s+6s "
 	)
 	pools := map[string]runPool{}
-	var all [unpaired + 1]outcomes
+	var all [mostSeeds + 1]outcomes // by the number of seeds
 	for _, c := range []struct {
 		name, settings string
 		seeds          int
@@ -49,15 +49,16 @@ func TestAlarms(t *testing.T) {
 			for _, how := range []pairing{redrawn, unpaired} {
 				o := pools[c.name].compare(t, pools[c.name], seeds, how)
 				t.Logf("no change, %-18s  %-8s seeds %d: %3d regression, %3d inconclusive of %d", c.name, how, seeds, o.regression, o.inconclusive, o.total)
-				all[how] = outcomes{all[how].regression + o.regression, all[how].inconclusive + o.inconclusive, all[how].total + o.total}
+				all[seeds] = outcomes{all[seeds].regression + o.regression, all[seeds].inconclusive + o.inconclusive, all[seeds].total + o.total}
 			}
 		}
 	}
-	for _, how := range []pairing{redrawn, unpaired} {
-		o := all[how]
-		t.Logf("no change, in all, %s: %d regression, %d inconclusive of %d", how, o.regression, o.inconclusive, o.total)
-		if o.regression+o.inconclusive > o.total/100 {
-			t.Error("want at most 1% of both together")
+	for _, seeds := range []int{1, 3, mostSeeds} {
+		o := all[seeds]
+		t.Logf("no change, in all, seeds %d: %d regression, %d inconclusive of %d", seeds, o.regression, o.inconclusive, o.total)
+		// Fewer seeds often cannot dismiss a loss.
+		if o.regression > o.total/100 || seeds == mostSeeds && o.inconclusive > o.total/50 {
+			t.Error("want at most 1% of regressions and, with five seeds, 2% of inconclusive comparisons")
 		}
 	}
 
@@ -76,7 +77,7 @@ func TestAlarms(t *testing.T) {
 		flaggedFrom              int     // seeds that do not pass nine times in ten, if both sides share them
 	}{
 		{"p99 latency", "uncontended", quiet + "fsync=empirical:500us*200,16000us", p99, 1.9, 2.1, mostSeeds, 1},
-		{"zone's p99", "a small zone", zones + "protocol=2pl network=rtt:hub=0.3/150;far=150/0.3", farP99, 1.5, 3, mostSeeds, mostSeeds},
+		{"zone's p99", "a small zone", zones + "protocol=2pl network=rtt:hub=0.3/150;far=150/0.3", farP99, 1.5, 3, mostSeeds, 1},
 		{"outage", "uncontended, crash", crash + "election-timeout=2s", outage, 1.9, 2.1, mostSeeds, 1},
 		{"throughput", "four short runs", short + "fsync=lognormal:550us,0.3", throughput, 0.92, 0.96, beyond, beyond},
 		{"async", "async", async + "fsync=lognormal:550us,0.3", throughput, 0.92, 0.96, mostSeeds, mostSeeds},

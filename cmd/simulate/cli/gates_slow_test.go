@@ -13,7 +13,7 @@ func TestShortRunsWithWaitingClientsAreNotComparable(t *testing.T) {
 	const line = uniformKeys + "--protocol occ --clients 12 --mpl 4 --seed 1..3 --duration 2s --admission-order "
 	sides := []string{savedRuns(t, line+"lifo"), savedRuns(t, line+"fifo")}
 	for i := range sides {
-		wantOutput(t, "compare "+sides[i]+" "+sides[1-i], exitInconclusive, "understates its mean latency, p99 latency")
+		wantOutput(t, "compare "+sides[i]+" "+sides[1-i], exitInconclusive, "understates its mean latency")
 	}
 }
 

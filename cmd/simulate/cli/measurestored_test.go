@@ -65,7 +65,7 @@ func TestCommandsReadAMeasurement(t *testing.T) {
 	first, second := storedMeasurement(t, 2, "1ms"), storedMeasurement(t, 2, "990us")
 	wantOutput(t, "report "+first+" "+first+" --require throughput<60", exitOK, "occ measured", "< 60 in 2 runs")
 	wantOutput(t, "report "+first+" "+second, exitOK, "mean of 2 measurements", "fsync 990 µs to 1.00 ms")
-	wantOutput(t, "compare "+first+" "+second, exitOK, "2 runs", "both simulate measure commands", "other programs took")
+	wantOutput(t, "compare "+first+" "+second, exitInconclusive, "2 runs", "both simulate measure commands", "other programs took")
 	wantOutput(t, "verify "+first, exitOK, "2 predictions reproduced", "identical contents", "measurements cannot be repeated")
 }
 

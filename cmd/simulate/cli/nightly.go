@@ -56,8 +56,8 @@ and report.md) and a trend page (trend.html). An interrupted job resumes.
 
 The exit code is 1 on a regression, a weaker guarantee, a new anomaly, different
 work, a failed check or an unusable baseline, and 2 if the job could not be
-completed. It is 3 if a metric is much worse but the results cannot confirm it,
-or if a configuration is unstable and has not been accepted as such.`,
+completed. It is 3 if even 24 seeds on each side neither confirm nor dismiss a
+loss, or if a configuration is unstable and has not been accepted as such.`,
 		Example: `  simulate nightly --spec workload.yaml
   simulate nightly --spec workload.yaml --tolerance 2%
   simulate nightly --accept "the new index slows down writes"`,

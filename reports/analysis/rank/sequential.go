@@ -36,7 +36,12 @@ func (v *Variant) errorShare(o *Variant) float64 {
 	if !v.sequential() {
 		return 1
 	}
-	next := slices.IndexFunc(looks, func(l look) bool { return l.seeds >= min(len(v.Runs), len(o.Runs)) })
+	return LookShare(min(len(v.Runs), len(o.Runs)))
+}
+
+// LookShare returns the share of the error rate that a sequential test may use when it has n seeds.
+func LookShare(n int) float64 {
+	next := slices.IndexFunc(looks, func(l look) bool { return l.seeds >= n })
 	if next < 0 {
 		next = len(looks) - 1
 	}

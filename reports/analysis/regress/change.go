@@ -17,12 +17,12 @@ const (
 	NotAssessed       Assessment = iota // the metric is unchanged, or has no better direction
 	Regression                          // significantly worse, beyond the tolerance
 	Improvement                         // significantly better, beyond the tolerance
-	NotSignificant                      // the uncorrected confidence interval includes 0
+	NotSignificant                      // chance explains the change
 	WithinTolerance                     // the change is too small to matter
-	TooFewSeeds                         // not significant after Holm's correction, or too few seeds to confirm
-	SeedsNeeded                         // not tested: there is one seed, and no confidence interval
+	TooFewSeeds                         // the test can neither confirm nor dismiss the change
+	SeedsNeeded                         // not tested: there is one seed, and it gives no confidence interval
 	TooFewCommits                       // not tested: a run has too few commits
-	VersionsDiffer                      // worse, but under another cost model or other defaults
+	ModelDiffers                        // significantly worse, but the model of another version may be the cause
 	DefinitionsDiffer                   // the two sides define the metric differently
 	LoadsDiffer                         // not tested: the metric depends on the load, and a search chose another one
 	NotComparable                       // the sides differ in their work or their guarantees, the new one is unstable, or the better value is biased
@@ -30,12 +30,6 @@ const (
 	TradeOff                            // significantly fewer requests starve, but they wait much longer
 	OneSided                            // not tested: the user has named a metric that only one side has
 )
-
-// A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if
-// the metric is worse by a factor of largeFactor or, if the metric is a share, by a difference of largeShare.
-// Percentiles and outage durations vary more than means, so they use largeTailFactor: two seeds of a leader
-// crash often differ by largeFactor.
-const largeFactor, largeTailFactor, largeShare = 1.5, 1.75, 0.2
 
 // minTailSeeds is the number of seeds needed to confirm a moderate change of a percentile, an outage duration, a
 // rare event or a counter when the runs have no confidence intervals of their own. Such metrics often take only a few distinct
@@ -56,7 +50,7 @@ type Change struct {
 	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
 	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
-	sparse               bool    // the metric is of a group, and the change is within the sampling error of its requests
+	sparse               bool    // the metric counts the requests of a group, and the change is within their sampling error
 	bias                 float64 // see runset.WindowBias
 	// Allowance is the part of Difference that may be due to the choice of a peak's load, and not to the system.
 	Allowance float64
@@ -67,7 +61,11 @@ type Change struct {
 	tests float64 // the number of alternative tests, for the Bonferroni correction
 	own   bool    // err includes the variance within runs, from their own confidence intervals
 
-	tolerance  float64 // of this metric
+	lookShare float64 // see Match.ErrorShare
+
+	tolerance float64 // of this metric
+	// inDoubt is set if the change keeps the comparison from passing, although it is not confirmed. See doubt.go.
+	inDoubt    bool
 	Assessment Assessment
 	tolerated  bool // it is a significant loss that only the tolerance keeps from being a regression
 
@@ -110,7 +108,7 @@ func (m *Metric) change(pairs []pair) Change {
 		c.Scale = min(1, max(min(c.Old, c.New), rarestShare)/commonShare)
 	}
 	c.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
-	c.sparse = m.inGroup() && c.withinSamplingError(pairs)
+	c.sparse = m.inGroup() && m.resolution == nil && c.withinSamplingError(pairs)
 	if len(pairs) > c.Seeds {
 		c.estimateUnpaired(pairs)
 	} else {
@@ -223,27 +221,6 @@ func (c *Change) critical(family, df int) float64 {
 	return stats.StudentQuantile(familyAlpha/c.tests/float64(family), df)
 }
 
-// RequiredSeeds returns the number of seeds that would detect a change of this size with 90% power, in
-// a family of the given number of tests.
-func (c *Change) RequiredSeeds(family int) int {
-	const usual, most = 5, 1000
-	if c.DF == 0 {
-		return usual
-	}
-	if c.Allowance > 0 { // more seeds reduce it too, by an unknown amount
-		return max(usual, 2*c.Seeds)
-	}
-	n := c.Seeds + 1
-	for ; n < most; n++ {
-		df := c.DF + n - c.Seeds
-		err := c.err * math.Sqrt(float64(c.Seeds)/float64(n))
-		if (c.critical(family, df)+stats.StudentQuantile(missRate, df))*err <= math.Abs(c.shift) {
-			break
-		}
-	}
-	return n
-}
-
 // Size returns the magnitude of the change, in the unit of the tolerance. It is infinite if the old value is 0.
 func (c *Change) Size() float64 { return math.Abs(c.Difference) / c.Scale }
 
@@ -256,40 +233,9 @@ func (c *Change) exceeds(tolerance float64) bool {
 	return math.Abs(c.Difference) > tolerance*c.Scale && max(c.Old, c.New) > c.floor
 }
 
-// large reports whether the loss is so large that the comparison must not pass.
-func (c *Change) large(tolerance float64) bool {
-	switch {
-	case !c.exceeds(tolerance), c.secondary, c.sparse, c.sign == 0, c.Assessment == NotComparable:
-		return false
-	case c.Share:
-		return -c.sign*c.Difference > largeShare
-	case c.sign > 0:
-		return c.New*largeFactor < c.Old
-	case c.resolution != nil:
-		// A fault metric can be 0 in the baseline, and without the floor any rise would then be large.
-		return c.New > max(c.Old, c.floor)*largeTailFactor
-	default:
-		return c.New > c.Old*largeFactor
-	}
-}
-
 // fails reports whether the change keeps the comparison from passing.
-func (c *Change) fails() bool { return c.Assessment == Regression || c.large(c.tolerance) }
-
-// largeGain reports whether undoing the change would be a large loss.
-func (c *Change) largeGain(tolerance float64) bool {
-	undone := *c
-	undone.Old, undone.New, undone.Difference = c.New, c.Old, -c.Difference
-	return undone.large(tolerance)
-}
-
-// suspect reports whether the metric is worse by more than the tolerance, but no test has either confirmed or
-// ruled out a regression.
-func (c *Change) suspect() bool {
-	if c.sparse && c.resolution == nil { // the counts of a small group always fluctuate by more than the tolerance
-		return false
-	}
-	return !c.secondary && c.worsened() && c.exceeds(c.tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
+func (c *Change) fails() bool {
+	return c.Assessment == Regression || c.Assessment == ModelDiffers || c.inDoubt
 }
 
 // unresolved reports whether the confidence interval shows a loss, and reaches beyond the tolerance. That suffices
@@ -306,9 +252,13 @@ func (c *Change) unresolved(tolerance float64) bool {
 // excludesZero reports whether the uncorrected 95% confidence interval excludes 0.
 func (c *Change) excludesZero() bool { return math.Abs(c.shift) > stats.Student95(c.DF)*c.err }
 
-// coarse reports whether the metric may take only a few distinct values; see minTailSeeds.
-func (c *Change) coarse() bool {
-	return c.resolution != nil || c.secondary || c.named || c.inGroup() || c.Share && max(c.Old, c.New) < commonShare
+// mayAgreeByChance reports whether the metric may take only a few distinct values, and has too few seeds to show them; see
+// minTailSeeds. Neighbouring values do not differ by a factor of two, unless they rest on few events.
+func (c *Change) mayAgreeByChance() bool {
+	coarse := c.resolution != nil || c.secondary || c.named || c.inGroup() || c.Share && max(c.Old, c.New) < commonShare
+	rare := c.secondary || c.FewCommits || c.Share && max(c.Old, c.New) < 2*commonShare
+	doubled := max(c.Old, c.New) >= 2*max(min(c.Old, c.New), c.floor)
+	return coarse && !c.own && c.Seeds < minTailSeeds && (rare || !doubled)
 }
 
 // assess returns the assessment of the change.
@@ -316,19 +266,19 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 	switch {
 	case c.Difference == 0, c.sign == 0:
 		return c.Assessment
-	case c.sustained && c.large(tolerance):
+	case c.sustained && c.exceeds(tolerance):
 		return Regression
 	case c.DF == 0 && c.FewCommits:
 		return TooFewCommits
 	case c.DF == 0:
 		return SeedsNeeded
-	case !c.excludesZero() && !c.large(tolerance):
+	case !c.excludesZero():
 		return NotSignificant
 	case !c.exceeds(tolerance):
 		return WithinTolerance
-	case c.sparse && c.resolution == nil: // small counts can agree by chance on any number of seeds
+	case c.sparse: // small counts can agree by chance on any number of seeds
 		return TooFewSeeds
-	case !significant, c.coarse() && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance) && !c.largeGain(tolerance):
+	case !significant, c.mayAgreeByChance():
 		return TooFewSeeds
 	case c.worsened():
 		return Regression

@@ -119,8 +119,8 @@ func TestAssessmentAtEachThreshold(t *testing.T) {
 		{moved(rateMetric, 100, 100, 9), NotAssessed, ""},
 		{moved(&Metric{}, 100, 900, 9), NotAssessed, ""},
 		{moved(rateMetric, 100, 90, 2.22), NotSignificant, ""},
-		{moved(rateMetric, 100, 90, 2.24), TooFewSeeds, "possible"},
-		{moved(rateMetric, 100, 90, 2.76), TooFewSeeds, "possible"},
+		{moved(rateMetric, 100, 90, 2.24), TooFewSeeds, "doubt"},
+		{moved(rateMetric, 100, 90, 2.76), TooFewSeeds, "doubt"},
 		{moved(rateMetric, 100, 90, 2.77, noIntervals), Regression, "finding"},
 		{moved(rateMetric, 100, 110, 2.76), TooFewSeeds, ""},
 		{moved(rateMetric, 100, 110, 2.77), Improvement, "improved"},
@@ -130,50 +130,46 @@ func TestAssessmentAtEachThreshold(t *testing.T) {
 		{moved(rateMetric, 100, 105, 9), WithinTolerance, ""},
 		{moved(rateMetric, 100, 94.99, 9), Regression, "finding"},
 		{moved(rateMetric, 100, 96, 9, untestable), SeedsNeeded, ""},
-		{moved(rateMetric, 100, 90, 9, untestable), SeedsNeeded, "possible"},
-		{moved(rateMetric, 100, 90, 9, untestable, short), TooFewCommits, "possible"},
+		{moved(rateMetric, 100, 90, 9, untestable), SeedsNeeded, "doubt"},
+		{moved(rateMetric, 100, 90, 9, untestable, short), TooFewCommits, "doubt"},
 		{moved(rateMetric, 100, 90, 9, short), Regression, "finding"},
-		{moved(rateMetric, 150, 100, 1, sustained), NotSignificant, ""},
-		{moved(rateMetric, 151, 100, 1, sustained), Regression, "finding"},
-		{moved(rateMetric, 151, 100, 1), TooFewSeeds, "large"},
-		{moved(meanMetric, 100, 150, 1), NotSignificant, ""},
-		{moved(meanMetric, 100, 151, 1), TooFewSeeds, "large"},
-		{moved(tailLatency, 100, 175, 1), NotSignificant, ""},
-		{moved(tailLatency, 100, 176, 1), TooFewSeeds, "large"},
-		{moved(tailLatency, 0, 350, 1, floor200), NotSignificant, ""},
-		{moved(tailLatency, 0, 351, 1, floor200), TooFewSeeds, "large"},
+		{moved(rateMetric, 100, 70, 1, sustained), Regression, "finding"},
+		{moved(rateMetric, 100, 90, 1.38), NotSignificant, ""}, // The 90% quantile is 1.372, so a loss of 20% is just ruled out.
+		{moved(rateMetric, 100, 90, 1.37), TooFewSeeds, "doubt"},
+		{moved(rateMetric, 100, 95, 0.1), NotSignificant, ""},
+		{moved(rateMetric, 100, 90, 2.11, fourSeeds), NotSignificant, ""}, // The critical value at 3% is 2.120.
+		{moved(rateMetric, 100, 90, 2.13, fourSeeds), TooFewSeeds, "doubt"},
+		{moved(abortMetric, 0, 0.1, 1, func(c *Change) { c.Scale = 1 }), TooFewSeeds, "doubt"},
+		{moved(abortMetric, 0.5, 0, 1), NotSignificant, ""},
 		{moved(tailLatency, 100, 200, 9, floor200), WithinTolerance, ""},
 		{moved(tailLatency, 100, 201, 9, floor200), Regression, "finding"},
-		{moved(abortMetric, 0, 0.2, 1), NotSignificant, ""},
-		{moved(abortMetric, 0, 0.201, 1), TooFewSeeds, "large"},
-		{moved(abortMetric, 0.5, 0, 1), NotSignificant, ""},
-		{moved(abortMetric, 0, 0.099, 9, noIntervals), TooFewSeeds, "possible"},
+		{moved(abortMetric, 0, 0.099, 9, noIntervals), TooFewSeeds, "doubt"},
 		{moved(abortMetric, 0, 0.1, 9, noIntervals), Regression, "finding"},
-		{moved(tailLatency, 100, 120, 9, noIntervals), TooFewSeeds, "possible"},
+		{moved(tailLatency, 100, 120, 9, noIntervals), TooFewSeeds, "doubt"},
 		{moved(tailLatency, 100, 120, 9, noIntervals, fourSeeds), Regression, "finding"},
+		{moved(tailLatency, 100, 200, 9, noIntervals, short), TooFewSeeds, "doubt"},
+		{moved(tailLatency, 100, 199, 9, noIntervals), TooFewSeeds, "doubt"},
 		{moved(tailLatency, 100, 200, 9, noIntervals), Regression, "finding"},
-		{moved(counterMetric, 100, 900, 9, noIntervals), TooFewSeeds, ""},
-		{moved(counterMetric, 100, 900, 9, untestable), SeedsNeeded, ""},
+		{moved(counterMetric, 100, 900, 9, noIntervals), TooFewSeeds, "doubt"},
+		{moved(counterMetric, 100, 900, 9, untestable), SeedsNeeded, "doubt"},
 		{moved(rateMetric, 100, 90, 2.22, known), NotSignificant, ""},
 		{moved(rateMetric, 100, 90, 2.24, known), Regression, "finding persists"},
 		{moved(rateMetric, 100, 90, 9, known), Regression, "finding"},
 		{moved(rateMetric, 100, 96, 8.9, known), Regression, "finding persists"}, // 4 ± 1.001
 		{moved(rateMetric, 100, 96, 9, known), WithinTolerance, "tolerated"},
 		{moved(rateMetric, 100, 110, 9, known), Improvement, "improved"},
-		{moved(rateMetric, 100, 90, 9, known, untestable), SeedsNeeded, "possible"},
+		{moved(rateMetric, 100, 90, 9, known, untestable), SeedsNeeded, "doubt"},
 	} {
 		rep := assessed(c.change)
 		run, listed := rep.Changed[0], ""
-		names := []string{"finding", "large", "possible", "tolerated", "improved", " persists"}
-		for j, is := range []bool{rep.Worse(), rep.Inconclusive(), run.Possible != nil, run.Tolerated != nil, run.Improved != nil, run.Changes[0].Persists} {
+		names := []string{"finding", "doubt", "tolerated", "improved", " persists"}
+		for j, is := range []bool{rep.Worse(), rep.Inconclusive(), run.Tolerated != nil, run.Improved != nil, run.Changes[0].Persists} {
 			if is {
 				listed += names[j]
 			}
 		}
 		expect(t, i, []any{run.Changes[0].Assessment, listed, rep.Unjudged}, []any{c.want, c.listed, c.want == SeedsNeeded && !c.change.secondary})
 	}
-	halved := moved(rateMetric, 100, 50, 1)
-	expect(t, "a tolerated loss is never large", halved.large(0.6), false)
 }
 
 func TestConfigurationsFormOneFamily(t *testing.T) {
@@ -199,13 +195,22 @@ func TestToleranceOfARareEvent(t *testing.T) {
 }
 
 func TestSeedsRequiredForAChange(t *testing.T) {
+	onFiveSeeds := func(c *Change) { c.pairs, c.Seeds = zip(fiveSeeds(), fiveSeeds()), 5 }
 	required := func(c Change) int { return c.RequiredSeeds(1) }
-	// With 12 seeds the error halves, and t must reach 2.539 + 1.328 on 19 degrees of freedom.
-	for statistic, want := range map[float64]int{1.935: 12, 1.932: 13, 50: 4, 0.01: 1000} {
-		expect(t, statistic, required(moved(rateMetric, 100, 90, statistic)), want)
+	// With 20 seeds the error halves, and t must reach 2.485 + 1.316 on 25 degrees of freedom. The interval of a loss of 10%
+	// includes 0 here, so it suffices to detect one of 20%.
+	for statistic, want := range map[float64]int{0.951: 20, 0.949: 21, 50: 6, 0.01: 1000} {
+		expect(t, statistic, required(moved(rateMetric, 100, 90, statistic, onFiveSeeds)), want)
 	}
-	expect(t, "untestable", required(Change{}), 5)
-	expect(t, "moved peak", []int{required(Change{DF: 1, Allowance: 1, Seeds: 2}), required(Change{DF: 1, Allowance: 1, Seeds: 4})}, []int{5, 8})
+	expect(t, "few seeds", required(moved(rateMetric, 100, 90, 50)), 5)
+	expect(t, "moved peak", required(moved(rateMetric, 100, 90, 1, onFiveSeeds, func(c *Change) { c.Allowance = 1 })), 10)
+}
+
+func TestRepeatedTestsShareTheErrorRate(t *testing.T) {
+	half := func(c *Change) { c.lookShare = 0.5 }
+	for statistic, want := range map[float64]int{3.16: 0, 3.18: 1} {
+		expect(t, statistic, assessed(moved(rateMetric, 100, 90, statistic, half)).Regressions(), want)
+	}
 }
 
 func TestSizeAndIntervalOnALogarithmicScale(t *testing.T) {

@@ -1,6 +1,7 @@
 package regress
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -100,6 +101,12 @@ func minorVersion(r *result.Result) string {
 type pair struct{ old, new *result.Result }
 
 func (p pair) newlyFailed() bool { return p.new.Verdict.Failed() && !p.old.Verdict.Failed() }
+
+// otherCode reports whether the file of the protocol has changed.
+func (p pair) otherCode() bool {
+	was, is := p.old.ProtocolFile, p.new.ProtocolFile
+	return was != nil && is != nil && was.SHA256 != is.SHA256
+}
 
 // crossed pairs every old run with every new one, which is how two independent samples are represented. A mean over
 // these pairs is the mean of each side, and a condition that holds for all of them holds however the runs are paired.
@@ -201,9 +208,7 @@ func (rep *Report) count(pairs []pair) bool {
 	_, new := sides(pairs)
 	different := 0
 	for _, p := range pairs[:len(new)] { // crossed pairs begin with one for each new run
-		if was, is := p.old.ProtocolFile, p.new.ProtocolFile; was != nil && is != nil && was.SHA256 != is.SHA256 {
-			rep.OtherCode = true
-		}
+		rep.OtherCode = rep.OtherCode || p.otherCode()
 		switch {
 		case p.old.Digest != p.new.Digest, !sameMeasurements(p.old, p.new):
 			different++
@@ -256,7 +261,8 @@ func (rep *Report) significant() map[*Change]bool {
 	for _, family := range [][]*Change{usual, named} {
 		var worse, better []float64
 		for _, c := range family {
-			worse, better = append(worse, c.pValue(-c.sign)), append(better, c.pValue(c.sign))
+			share := cmp.Or(c.lookShare, 1)
+			worse, better = append(worse, c.pValue(-c.sign)/share), append(better, c.pValue(c.sign)/share)
 		}
 		isWorse, isBetter := stats.Holm(worse, familyAlpha), stats.Holm(better, familyAlpha)
 		for i, c := range family {
@@ -280,12 +286,13 @@ func (rep *Report) assess() {
 			if c.Assessment != Regression && c.regressedBefore && c.unresolved(c.tolerance) {
 				c.Assessment, c.Persists = Regression, true
 			}
-			if c.Assessment == Regression && !rep.Comparable() {
-				c.Assessment = VersionsDiffer
+			if c.Assessment == Regression && rep.OtherModel {
+				c.Assessment = ModelDiffers
 			}
-			c.tolerated = c.Assessment == WithinTolerance && rep.Comparable() && c.assess(significant, 0) == Regression
+			c.tolerated = c.Assessment == WithinTolerance && !rep.OtherModel && c.assess(significant, 0) == Regression
 			rep.Unjudged = rep.Unjudged || c.Assessment == SeedsNeeded && !c.secondary
 		}
+		run.findDoubts(rep.Tests + rep.NamedTests)
 		weakened := slices.ContainsFunc(rep.Findings, func(f Finding) bool { return f.Weakens() && about(run.New)(f) })
 		failures := run.compareLikeWithLike(weakened)
 		rep.conclude(run)
@@ -296,7 +303,7 @@ func (rep *Report) assess() {
 	rep.withhold()
 }
 
-// conclude records the configuration's regressions or, if it has none, its large unconfirmed changes.
+// conclude records the configuration's regressions or, if it has none, its other changes that keep it from passing.
 func (rep *Report) conclude(run *ChangedConfiguration) {
 	found := func(kind FindingKind, changes []*Change) Finding {
 		f := newFinding(kind, run.New...)
@@ -311,12 +318,11 @@ func (rep *Report) conclude(run *ChangedConfiguration) {
 	}
 	if worse := run.where(func(c *Change) bool { return c.Assessment == Regression }); worse != nil {
 		rep.Findings = append(rep.Findings, found(Regressed, worse))
-	} else if large := run.where((*Change).fails); large != nil {
-		rep.Unconfirmed = append(rep.Unconfirmed, found(LargeLoss, large))
+	} else if open := run.where((*Change).fails); open != nil {
+		rep.Unconfirmed = append(rep.Unconfirmed, found(UnconfirmedLoss, open))
 	} else if run.biased != nil {
 		rep.Unconfirmed = append(rep.Unconfirmed, found(BiasedSide, run.biased))
 	} else {
-		run.Possible = run.where((*Change).suspect)
 		run.Tolerated = run.where(func(c *Change) bool { return c.tolerated })
 		run.Improved = run.where(func(c *Change) bool { return c.Assessment == Improvement })
 	}

@@ -5,6 +5,6 @@
 // package changes puts them into words. The documentation of package reports describes the tests, and
 // docs/reference/experiments.md the rules.
 //
-// metrics.go and groups.go list the metrics that are tested. likeness.go decides what the caveats of the two sides mean
-// for the verdict.
+// metrics.go and groups.go list the metrics that are tested. doubt.go decides whether a loss that is not confirmed may pass,
+// and likeness.go what the caveats of the two sides mean for the verdict.
 package regress

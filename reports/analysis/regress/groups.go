@@ -86,25 +86,13 @@ func (m *Metric) requestsIn(r *result.Result) *result.Class {
 	return cmp.Or(r.MeasuredClass(m.id.Class), &result.Class{})
 }
 
-// withinSamplingError reports whether a group has so few requests that chance may explain its change. The rule for large
-// losses has no correction for multiple tests, so without this check every small group would add false positives.
+// withinSamplingError reports whether a group has so few requests that chance may explain the change of a rate or a share.
 func (c *Change) withinSamplingError(pairs []pair) bool {
-	const standardErrors, fewestForP50 = 4, 5
+	const standardErrors = 4
 	old, new := sides(pairs)
 	var commits, requests [2]float64
 	commits[0], requests[0] = c.countIn(old)
 	commits[1], requests[1] = c.countIn(new)
-	median, tail := groupMedian(c.id.Class), groupTail(c.id.Class)
-	shifted := true    // on every seed, the median of one side exceeds the p99 of the other
-	consistent := true // every seed agrees on the direction; one stall can dominate the mean of the p99
-	for _, p := range pairs {
-		fast, slow := p.old, p.new
-		if !c.worsened() {
-			fast, slow = slow, fast
-		}
-		consistent = consistent && tail.scaled(slow, 1) > tail.scaled(fast, 1)
-		shifted = shifted && median.scaled(slow, 1) > tail.scaled(fast, 1)
-	}
 	switch fewest := min(commits[0], commits[1]); {
 	case c.Share:
 		return math.Abs(c.Difference) <= standardErrors*stats.DifferenceError(c.Old, max(1, requests[0]), c.New, max(1, requests[1]))
@@ -112,33 +100,26 @@ func (c *Change) withinSamplingError(pairs []pair) bool {
 		return commits[0]+commits[1] <= standardErrors*standardErrors
 	case c.id.Unit == metric.Rate: // commits are taken as a Poisson process
 		return math.Abs(math.Log(c.New/c.Old)) <= standardErrors*math.Sqrt(1/commits[0]+1/commits[1])
-	case c.named: // The cases below are about the p99.
-		return fewest < minCommits
-	case shifted:
-		return min(requests[0], requests[1]) < fewestForP50 && max(commits[0], commits[1]) < minCommits
-	case !consistent:
-		return true
-	case max(c.Old, c.New) > largeTailFactor*largeTailFactor*min(c.Old, c.New):
-		return fewest < minCommits
 	default:
-		return fewest < fewestForP99
+		return fewest < minCommits
 	}
 }
 
 // hides reports whether c is a total whose gain may come at the expense of the group of another change.
 func (c *Change) hides(other *Change) bool {
-	possible := nameInGroups(other.id) == nameInGroups(c.id) && other.suspect() && !other.sparse
-	return !c.inGroup() && other.inGroup() && (other.fails() || possible)
+	return !c.inGroup() && other.inGroup() && other.fails()
 }
 
-// withoutEchoes drops the changes of groups that only repeat a change of their total, and a median beside its p99.
+// withoutEchoes drops the changes of groups that only repeat a change of their total, and a median beside the p99 or the mean
+// for which it stands in.
 func withoutEchoes(changes []*Change) []*Change {
 	const standsOut = 1.5
 	return slices.DeleteFunc(slices.Clone(changes), func(c *Change) bool {
-		return c.inGroup() && slices.ContainsFunc(changes, func(other *Change) bool {
+		return slices.ContainsFunc(changes, func(other *Change) bool {
 			repeatsTotal := !other.inGroup() && nameInGroups(other.id) == nameInGroups(c.id) && c.Size() < standsOut*other.Size()
 			repeatsTail := c.secondary && !other.secondary && other.id == c.id
-			return repeatsTotal || repeatsTail
+			repeatsMean := c.Metric == medianLatency && other.typical && other != c
+			return c.inGroup() && (repeatsTotal || repeatsTail) || repeatsMean
 		})
 	})
 }

@@ -94,13 +94,13 @@ func (r *ChangedConfiguration) compareLikeWithLike(weakened bool) (failures find
 	lossesCount := !otherWork || r.work.Kind == finding.GivenUp && r.work.Side == NewSide
 	for i := range r.Changes {
 		switch c := &r.Changes[i]; {
-		case !gainsCount && c.Assessment == Improvement, !lossesCount && (c.fails() || c.suspect() || c.tolerated):
-			c.Assessment, c.tolerated = NotComparable, false
-		case c.owedToBias() && (c.Assessment == Improvement || c.fails() || c.suspect() || c.tolerated):
+		case !gainsCount && c.Assessment == Improvement, !lossesCount && (c.fails() || c.tolerated):
+			c.withdraw()
+		case c.owedToBias() && (c.Assessment == Improvement || c.fails() || c.tolerated):
 			if c.fails() || c.Assessment == Improvement { // The gain may hide a loss.
 				r.biased = append(r.biased, c)
 			}
-			c.Assessment, c.tolerated = NotComparable, false
+			c.withdraw()
 		case c.Assessment == Improvement && r.where(c.hides) != nil:
 			c.Assessment = GroupLoses
 		case c.Assessment == Improvement:
@@ -112,6 +112,12 @@ func (r *ChangedConfiguration) compareLikeWithLike(weakened bool) (failures find
 		}
 	}
 	return failures
+}
+
+// withdraw replaces the assessment of a change whose sides are not comparable.
+func (c *Change) withdraw() {
+	c.Assessment = NotComparable
+	c.tolerated, c.inDoubt = false, false
 }
 
 // owedToBias reports whether the side with the better value understates it, and the other side does not.
@@ -135,7 +141,7 @@ func (rep *Report) failFor(run *ChangedConfiguration, c finding.Caveat) {
 	})
 	// Other costs or defaults can overload a system or shift its mix, but they do not break a transaction.
 	broken := c.Side == NewSide && (c.Kind == finding.MissingClass || c.Kind == finding.RolledBack)
-	if rep.Comparable() || broken {
+	if !rep.OtherModel || broken {
 		rep.Findings = append(rep.Findings, f)
 	} else {
 		rep.Unconfirmed = append(rep.Unconfirmed, f)

@@ -99,23 +99,20 @@ func TestTheTotalHidesNoGroup(t *testing.T) {
 	}
 }
 
-func TestLargeLossesOfSmallGroups(t *testing.T) {
+func TestLossesOfSmallGroups(t *testing.T) {
 	for i, c := range []struct {
 		old, new edit
-		large    bool
+		worse    bool // on five seeds
 	}{
-		{farZone(90, 100, 0), farZone(45, 100, 0), false},
-		{farZone(110, 100, 0), farZone(55, 100, 0), true},
-		{farZone(16, 100, 0), farZone(0, 0, 0), false},
-		{farZone(17, 100, 0), farZone(0, 0, 0), true},
-		{farZone(999, 100, 0), farZone(999, 190, 0), false},
-		{farZone(1000, 100, 0), farZone(1000, 190, 0), true},
-		{farZone(4, 100, 0), farZone(4, 210, 0), false},
-		{farZone(5, 100, 0), farZone(5, 210, 0), true},
-		{farZone(10, 100, 0), farZone(10, 100, 3), false},
+		{farZone(18, 100, 0), farZone(9, 100, 0), false},
+		{farZone(22, 100, 0), farZone(11, 100, 0), true},
+		{farZone(4, 100, 0), farZone(4, 210, 0), true},
+		{farZone(10, 100, 0), farZone(10, 100, 1), false},
 		{farZone(100, 100, 0), farZone(100, 100, 30), true},
 	} {
-		expect(t, i, compared(t, fiveSeeds(c.old)[:1], fiveSeeds(c.new, rate(1001))[:1]).Inconclusive(), c.large)
+		old, new := fiveSeeds(c.old), fiveSeeds(c.new, rate(1001))
+		rep := compared(t, old, new)
+		expect(t, i, []bool{rep.Worse(), rep.Inconclusive(), compared(t, old[:1], new[:1]).Inconclusive()}, []bool{c.worse, false, true})
 	}
 	stalled := fiveSeeds(farZone(1000, 100, 0), rate(1001))
 	farZone(1000, 10_000, 0)(stalled[0])

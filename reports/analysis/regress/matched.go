@@ -45,6 +45,9 @@ type Match struct {
 	Regressed []string
 	// FewerSeeds says that New lacks seeds which that comparison may have had.
 	FewerSeeds bool
+	// ErrorShare is the part of the error rate that the tests may use, if seeds were added because an earlier test was
+	// inconclusive. Otherwise it is 0.
+	ErrorShare float64
 }
 
 // CompareMatched is like Compare, for one or more configurations that are already paired. All references together
@@ -120,6 +123,7 @@ func (m *Match) changes(tolerance Tolerance) []Change {
 	for i := range changes {
 		changes[i].regressedBefore = slices.Contains(m.Regressed, changes[i].Name)
 		changes[i].fewerSeeds = m.FewerSeeds
+		changes[i].lookShare = m.ErrorShare
 	}
 	return changes
 }

@@ -25,16 +25,17 @@ type Metric struct {
 	Format  func(x float64) string
 	sign    float64 // 1 if higher is better, -1 if lower is, and 0 if it is not tested
 	Share   bool    // it is a share, so its change is absolute and not relative
-	// secondary marks a metric that a protocol defines itself, or the median of a small group. Its variance is unknown,
-	// so only a statistically confirmed change affects the outcome of the comparison.
+	// secondary marks a metric that a protocol defines itself, or the median of a small group.
 	secondary bool
+	// typical marks the mean and the median latency of all requests.
+	typical bool
 	// named marks a metric that is tested only because the user has named it.
 	named bool
 	// resolution is the smallest value that a run can measure. It is set for durations with a
 	// long right tail, which are tested on a logarithmic scale.
 	resolution func(r *result.Result) float64
 	// worseThroughout reports whether the runs' distributions of the metric are clearly separated,
-	// which confirms a large loss without a confidence interval. It may be nil.
+	// which confirms a loss without a confidence interval. It may be nil.
 	worseThroughout func(p pair) bool
 }
 
@@ -67,11 +68,20 @@ var tailLatency = func() *Metric {
 	return m
 }()
 
+// medianLatency is the median latency of all requests. It is tested where outages or stalls make the mean vary too much to show
+// a material loss.
+var medianLatency = func() *Metric {
+	m := measured(metric.Percentile(50))
+	m.of = func(r *result.Result) (float64, bool) { return float64(r.Latency.P50NS), r.Latency.P50NS > 0 }
+	m.samples, m.resolution, m.typical = commitsOf, nanosecond, true
+	return m
+}()
+
 // mainMetrics are the metrics that every comparison tests.
 var mainMetrics = func() []*Metric {
 	throughput, mean := tested(&result.ThroughputMetric), ofCommitted(&result.MeanLatencyMetric)
 	throughput.half, throughput.worseThroughout = throughputHalfWidth, peakBelowMean
-	mean.worseThroughout = medianAboveTail
+	mean.worseThroughout, mean.typical = medianAboveTail, true
 	return []*Metric{throughput, mean, tailLatency, ofCommitted(&result.AbortRateMetric)}
 }()
 
@@ -185,6 +195,11 @@ func changesOf(pairs []pair, tolerance Tolerance) (changes []Change) {
 			changes = append(changes, m.change(pairs))
 		}
 	}
+	if mean := changes[1]; mean.DF == 0 || mean.HalfWidth() > mean.materialShift()/2 {
+		if median := medianLatency.change(pairs); median.Seeds > 0 {
+			changes = slices.Insert(changes, 2, median)
+		}
+	}
 	// Before version 0.9, the recovery of an open loop was that of its throughput.
 	otherRecovery := slices.ContainsFunc(pairs, func(p pair) bool { return runset.JudgedByBacklog(p.old) != runset.JudgedByBacklog(p.new) })
 	for _, m := range faultMetrics {
@@ -229,14 +244,14 @@ func throughputHalfWidth(r *result.Result) float64 {
 	return 1.96 * math.Sqrt(float64(max(r.Committed, 1))) / (float64(r.WindowNS) / 1e9)
 }
 
-// peakBelowMean reports whether even the new run's peak throughput is below the old run's mean.
+// peakBelowMean reports whether even the new run's peak throughput is materially below the old run's mean.
 // A run that is slower only because of a few chance stalls reaches its usual rate between them.
 func peakBelowMean(p pair) bool {
 	series := p.new.OverTime
 	if len(series.Commits) < minSteps || p.old.Committed < minCommits {
 		return false
 	}
-	return float64(slices.Max(series.Commits))*1e9 < p.old.Throughput*float64(series.StepNS)
+	return float64(slices.Max(series.Commits))*1e9 < (1-materialLoss)*p.old.Throughput*float64(series.StepNS)
 }
 
 // medianAboveTail reports whether the new run's median attempt latency is over twice the old run's p99 request

@@ -64,10 +64,10 @@ func TestLossesThatLastThroughout(t *testing.T) {
 		pairs  []pair
 		want   bool
 	}{
-		{rateMetric, []pair{{old, series(10, 99)}}, true},
-		{rateMetric, []pair{{old, series(10, 99)}, {old, series(10, 100)}}, false},
-		{rateMetric, []pair{{old, series(9, 99)}}, false},
-		{rateMetric, []pair{{short, series(10, 99)}}, false},
+		{rateMetric, []pair{{old, series(10, 79)}}, true},
+		{rateMetric, []pair{{old, series(10, 79)}, {old, series(10, 80)}}, false},
+		{rateMetric, []pair{{old, series(9, 79)}}, false},
+		{rateMetric, []pair{{short, series(10, 79)}}, false},
 		{meanMetric, []pair{{old, median(100, 4001)}}, true},
 		{meanMetric, []pair{{old, median(100, 4000)}}, false},
 		{meanMetric, []pair{{old, median(99, 4001)}}, false},

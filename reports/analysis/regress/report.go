@@ -28,11 +28,12 @@ type Report struct {
 	NamedTests  int                    // that of the other metrics, which the user has named
 	Power       []Power                // of the test of each changed configuration
 	OtherCode   bool                   // the file of a protocol has changed
+	OtherModel  bool                   // the versions differ, and their models may be why the runs do; see pair.showsOtherModel
 	Unjudged    bool                   // a metric has changed, but cannot be tested with a single seed
 	Independent bool                   // the sides of some configuration have no seed in common, so its tests are unpaired
 
 	Findings    []Finding // the confirmed regressions and the new failures
-	Unconfirmed []Finding // large losses that are not confirmed, and differences that another version may explain
+	Unconfirmed []Finding // losses that are neither confirmed nor dismissed, and differences that another version may explain
 	Missing     []Finding // the runs that only the old results have
 	Withheld    []Finding // the other configurations whose new runs cannot show that nothing has regressed
 	Speed       *Speed    // nil unless it was measured
@@ -54,7 +55,7 @@ func (rep *Report) Regressions() (n int) {
 	return n
 }
 
-// Inconclusive reports whether there is a large loss that the results cannot confirm.
+// Inconclusive reports whether there is a loss that the results can neither confirm nor dismiss.
 func (rep *Report) Inconclusive() bool { return len(rep.Unconfirmed) > 0 }
 
 // Comparable reports whether both sides have the same minor version, and so the same cost model and defaults.
@@ -65,19 +66,19 @@ type FindingKind int
 
 // The kinds.
 const (
-	Regressed      FindingKind = iota // metrics are significantly worse
-	LargeLoss                         // metrics are much worse, but not significantly
-	NewlyFailed                       // the run fails, and its counterpart did not
-	MissingRun                        // old runs have no counterpart
-	SlowerProgram                     // the new program takes more CPU time
-	NoPeak                            // no load is sustained and meets the condition of a peak any more
-	DifferentWork                     // the sides differ in which requests they commit
-	BecameUnstable                    // the new side does not sustain a load that the old one did, or shuts clients out
-	BiasedSide                        // metrics differ, but the side with the better values understates them
-	Weakened                          // the new side guarantees less isolation or durability
-	FewerCopies                       // the new side has fewer replicas
-	NewAnomaly                        // the new side has a kind of anomaly that the old one lacks
-	Untestable                        // a finding of the new runs invalidates their values
+	Regressed       FindingKind = iota // metrics are significantly worse
+	UnconfirmedLoss                    // a loss is in doubt, or may be due to the model of another version
+	NewlyFailed                        // the run fails, and its counterpart did not
+	MissingRun                         // old runs have no counterpart
+	SlowerProgram                      // the new program takes more CPU time
+	NoPeak                             // no load is sustained and meets the condition of a peak any more
+	DifferentWork                      // the sides differ in which requests they commit
+	BecameUnstable                     // the new side does not sustain a load that the old one did, or shuts clients out
+	BiasedSide                         // metrics differ, but the side with the better values understates them
+	Weakened                           // the new side guarantees less isolation or durability
+	FewerCopies                        // the new side has fewer replicas
+	NewAnomaly                         // the new side has a kind of anomaly that the old one lacks
+	Untestable                         // a finding of the new runs invalidates their values
 )
 
 // Finding is one reason why a comparison does not pass.
@@ -113,8 +114,7 @@ type ChangedConfiguration struct {
 	work    workChange
 	biased  []*Change // the changes that a bias of one side may explain
 
-	// These are set only if the configuration has neither a regression nor a large loss.
-	Possible  []*Change // the unconfirmed losses
+	// These are set only if the configuration has no loss that keeps it from passing.
 	Tolerated []*Change // the significant losses that do not exceed the tolerance
 	Improved  []*Change // the significant gains that exceed it
 }

@@ -56,10 +56,12 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 		_, new := sides(g.pairs)
 		for _, p := range g.pairs[:len(new)] { // further pairs are crossed, and differ only in their seeds
 			compared = append(compared, p.new)
+			var differing []string
 			for _, n := range settings {
 				if result.SameSetting(p.old, p.new, n) || p.followsPeak(n) {
 					continue
 				}
+				differing = append(differing, n)
 				if !slices.Contains(apart, n) {
 					rep.Naming.Changed = append(rep.Naming.Changed, n)
 				}
@@ -75,6 +77,7 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 					}
 				}
 			}
+			rep.OtherModel = rep.OtherModel || p.showsOtherModel(differing)
 		}
 	}
 	for i := range rep.Settings {
@@ -82,6 +85,26 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 			rep.Settings[i].Protocols = some
 		}
 	}
+}
+
+// showsOtherModel reports whether the runs have different versions, and differ in a way that no edit by the user explains:
+// either a default or a rule has changed, or the same experiment has other events. differing lists the settings that differ.
+func (p pair) showsOtherModel(differing []string) bool {
+	if minorVersion(p.old) == minorVersion(p.new) || p.old.Digest == p.new.Digest && sameMeasurements(p.old, p.new) {
+		return false
+	}
+	edited := p.otherCode()
+	for _, name := range differing {
+		given := p.old.Settings().WasGiven(name) || p.new.Settings().WasGiven(name)
+		switch {
+		case name == "seed":
+		case given:
+			edited = true
+		default:
+			return true
+		}
+	}
+	return !edited
 }
 
 // settingChanges describes a setting that differs within one pair of the group.

@@ -139,7 +139,11 @@ func (t MetricTolerance) names(group string) bool {
 
 // entry returns the index of the exception that applies to a metric, or -1.
 func (t Tolerance) entry(m metric.Metric) int {
-	for _, name := range []string{m.Name, nameInGroups(m)} {
+	names := []string{m.Name, nameInGroups(m)}
+	if m.Name == medianLatency.id.Name && m.Class == metric.All { // It stands in for the mean.
+		names = append(names, result.MeanLatencyMetric.Name)
+	}
+	for _, name := range names {
 		for _, group := range []string{m.Class, metric.All} {
 			if at := slices.IndexFunc(t.Metrics, func(own MetricTolerance) bool { return own.Metric.Name == name && own.names(group) }); at >= 0 {
 				return at

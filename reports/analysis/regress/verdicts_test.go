@@ -70,7 +70,7 @@ func TestCompare(t *testing.T) {
 		"by seeds in pairs":  {seeds("a", 100, 200, 300, 400), seeds("b", 80, 181, 279, 380), true, "REGRESSION  2pl: throughput"},
 		"collapse":           {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{few(fake.Run("b", 1, 0), 14)}, true, "REGRESSION  2pl: throughput\n"},
 		"no commit any more": {[]*result.Result{fake.Run("a", 100, 3)}, []*result.Result{few(fake.Run("b", 1, 0), 0)}, true, "REGRESSION  2pl: throughput\n"},
-		"few commits":        {[]*result.Result{few(fake.Run("a", 1, 0), 9)}, []*result.Result{few(fake.Run("b", 1, 0), 7)}, false, "not significant"},
+		"few commits":        {[]*result.Result{few(fake.Run("a", 1, 0), 9)}, []*result.Result{few(fake.Run("b", 1, 0), 7)}, false, "INCONCLUSIVE  2pl: throughput −22%"},
 		// Leaders were lost for much of the time: the run's own parts say nothing of chance.
 		"no interval, worse":      {[]*result.Result{blind(fake.Run("a", 100, 3))}, []*result.Result{blind(fake.Run("b", 60, 3))}, false, "needs more seeds"},
 		"interval of everything":  {[]*result.Result{fake.Run("a", 100, 40)}, []*result.Result{fake.Run("b", 60, 30)}, false, "needs more seeds"},
@@ -83,7 +83,7 @@ func TestCompare(t *testing.T) {
 		"a changed skew":          {[]*result.Result{fake.Run("a", 100, 1, "distribution", "zipfian", "theta", 0.6)}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl under zipfian keys\n"},
 		"changed keys":            {[]*result.Result{fake.Run("a", 100, 1, "distribution", "uniform")}, []*result.Result{fake.Run("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl\n"},
 		"another protocol":        {[]*result.Result{fake.Run("a", 100, 1)}, []*result.Result{fake.Run("b", 100, 1, "protocol", "to")}, false, "\n2pl → to\n"},
-		"one seed is too few":     {[]*result.Result{fake.Run("a", 100, 5)}, []*result.Result{fake.Run("b", 90, 5)}, false, "POSSIBLE REGRESSION  2pl: throughput −10%, mean latency +11%. "},
+		"one seed is too few":     {[]*result.Result{fake.Run("a", 100, 5)}, []*result.Result{fake.Run("b", 90, 5)}, false, "INCONCLUSIVE  2pl: throughput −10%, mean latency +11%\n"},
 		"a part":                  {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 configurations are only in the baseline: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
 		"missing":                 {[]*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, []*result.Result{fake.Run("a", 1, 1)}, true, "MISSING  to, seed 1\n"},
 		"added":                   {[]*result.Result{fake.Run("a", 1, 1)}, []*result.Result{fake.Run("a", 1, 1), fake.Run("b", 1, 1, "protocol", "to")}, false, "only in the new results: 1 run\n"},
@@ -162,7 +162,7 @@ func TestSeedsToTell(t *testing.T) {
 	}
 }
 
-// TestCompareVersions: what another version has changed is not called worse, but a large loss
+// TestCompareVersions: what another version has changed is not called worse, but the loss
 // does not pass.
 func TestCompareVersions(t *testing.T) {
 	run := func(version string, throughput float64) []*result.Result {
@@ -179,7 +179,7 @@ func TestCompareVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if report.Worse() != c.worse || report.Inconclusive() == c.worse || strings.Contains(view(report, 120).Text(), "versions differ") == c.worse {
+		if report.Worse() != c.worse || report.Inconclusive() == c.worse || strings.Contains(view(report, 120).Text(), "model differs") == c.worse {
 			t.Errorf("%q and %q: worse %v:\n%v", c.old, c.new, report.Worse(), view(report, layout.ScreenWidth).Text())
 		}
 	}
@@ -279,7 +279,7 @@ func TestCompareCounters(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := view(report, 200).Text()
-		if report.Worse() != c.worse || report.Inconclusive() || strings.Contains(text, "pings") == c.new.Diagnostic ||
+		if report.Worse() != c.worse || report.Inconclusive() != (c.seeds < 4) || strings.Contains(text, "pings") == c.new.Diagnostic ||
 			!strings.Contains(strings.Join(strings.Fields(text), " "), c.want) {
 			t.Errorf("%+v: worse %v, inconclusive %v:\n%s", c, report.Worse(), report.Inconclusive(), text)
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 var findingHeadings = map[regress.FindingKind]string{
-	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
+	regress.Regressed: "REGRESSION", regress.UnconfirmedLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
 	regress.NoPeak: "FAILED", regress.DifferentWork: "DIFFERENT WORK", regress.BecameUnstable: "FAILED", regress.BiasedSide: "INCONCLUSIVE",
 	regress.Weakened: "WEAKER", regress.FewerCopies: "WEAKER", regress.NewAnomaly: "NEW ANOMALY", regress.Untestable: "INCONCLUSIVE",
 }
@@ -47,7 +47,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 			if f.Changes[0].Persists {
 				t.why = strings.TrimSpace("An earlier night confirmed this loss, and it may still exceed the tolerance.\n" + t.why)
 			}
-		case regress.LargeLoss:
+		case regress.UnconfirmedLoss:
 			t.what = ": " + listChanges(f.Changes, sizedChange)
 			t.why = strings.TrimSpace(v.remedy(f.Changes) + "\n" + causeText(f.Cause))
 		case regress.BiasedSide:
@@ -146,15 +146,8 @@ func (v View) doubts() []regress.Finding {
 	return slices.Concat(v.Unconfirmed, v.Withheld)
 }
 
-// UnconfirmedLines returns a line for each loss that is not confirmed. Those that make the comparison
-// inconclusive come first.
-func (v View) UnconfirmedLines() []string {
-	lines := oneLineEach(v.describeFindings(v.Unconfirmed))
-	if possible := v.possibleLosses(); possible != "" {
-		lines = append(lines, possible)
-	}
-	return lines
-}
+// UnconfirmedLines returns a line for each loss that makes the comparison inconclusive.
+func (v View) UnconfirmedLines() []string { return oneLineEach(v.describeFindings(v.Unconfirmed)) }
 
 func oneLineEach(findings []findingText) (lines []string) {
 	for _, f := range findings {

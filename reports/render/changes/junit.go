@@ -57,7 +57,7 @@ func (v View) JUnit(exact bool) (string, error) {
 // fails if a digest differs. An inconclusive test case is reported as a JUnit error.
 func (s *Suite) Add(class string, v View, exact bool) {
 	rep := v.Report
-	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(finding.Warning)), []string{v.possibleLosses(), v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
+	remarks := slices.Concat([]string{s.Stdout}, slices.Concat(v.Qualifications().Lines(finding.Warning)), []string{v.ToleratedLosses()}, v.loadChanges(len(v.Changed)))
 	s.Stdout = strings.TrimSpace(strings.Join(remarks, "\n"))
 	failures, doubts := v.describeFindings(rep.Findings, rep.Missing), v.describeFindings(v.doubts())
 	for _, run := range rep.Runs {
@@ -77,7 +77,7 @@ func (s *Suite) Add(class string, v View, exact bool) {
 			test.Failure = &junitFailure{strings.Join(messages, "; "), cmp.Or(failureType, "DIFFERENT"), strings.Join(commands, "\n")}
 		} else if i := slices.IndexFunc(doubts, func(f findingText) bool { return f.run == name }); i >= 0 {
 			f := doubts[i]
-			test.Error = &junitFailure{f.heading() + f.what, junitType(regress.LargeLoss), f.why + "\nreproduce: " + f.command}
+			test.Error = &junitFailure{f.heading() + f.what, junitType(regress.UnconfirmedLoss), f.why + "\nreproduce: " + f.command}
 		}
 		s.add(test)
 	}

@@ -45,7 +45,7 @@ func (v View) ToleratedLosses() string {
 // measuredPower states the power of the comparison's own tests. A nightly report states it once for all its
 // comparisons.
 func (v View) measuredPower() string {
-	if v.Different == 0 || !v.Comparable() || v.Suggest.Command == suggest.Nightly {
+	if v.Different == 0 || v.OtherModel || v.Suggest.Command == suggest.Nightly {
 		return ""
 	}
 	text := v.DetectableLoss()
@@ -61,7 +61,7 @@ func (v View) measuredPower() string {
 // HasAdvice reports whether the report recommends a tolerance or a number of seeds for a particular loss.
 // PowerAdvice would contradict that.
 func (v View) HasAdvice() bool {
-	return v.Inconclusive() || slices.ContainsFunc(v.Changed, func(c regress.ChangedConfiguration) bool { return c.Tolerated != nil || c.Possible != nil })
+	return v.Inconclusive() || slices.ContainsFunc(v.Changed, func(c regress.ChangedConfiguration) bool { return c.Tolerated != nil })
 }
 
 // powerRange returns the configurations with the smallest and the largest detectable loss.

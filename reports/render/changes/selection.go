@@ -35,13 +35,6 @@ func largest(changes []*regress.Change) (size float64) {
 	return size
 }
 
-func allChanges(runs []selection) (changes []*regress.Change) {
-	for _, r := range runs {
-		changes = append(changes, r.changes...)
-	}
-	return changes
-}
-
 // listRuns names the first few configurations with their changes, and counts the others.
 func (v View) listRuns(runs []selection, text func(*regress.Change) string) string {
 	named := cmp.Or(v.named, 3)

@@ -66,17 +66,17 @@ func (v View) Brief(limit int) string {
 	lines := []string{countFindings(findings[min(limit, len(findings)):])}
 	var changes []*regress.Change
 	for _, f := range v.Unconfirmed {
-		if f.Kind == regress.LargeLoss {
+		if f.Kind == regress.UnconfirmedLoss {
 			changes = append(changes, f.Changes...)
 		}
 	}
-	if changes != nil || v.Inconclusive() && !v.Comparable() {
+	if changes != nil || v.Inconclusive() && v.OtherModel {
 		lines = append(lines, v.remedy(changes))
 	}
 	lines = append(lines, oneLineEach(v.allMissing())...)
 	lines = append(lines, v.loadChanges(v.named)...)
 	if limit > 1 || findings == nil {
-		lines = append(lines, v.possibleLosses(), v.ToleratedLosses(), v.improvements())
+		lines = append(lines, v.ToleratedLosses(), v.improvements())
 	}
 	if limit > 1 {
 		_, warnings := v.Qualifications().Lines(finding.Warning)
@@ -101,12 +101,12 @@ func (v View) briefFinding(f findingText, all bool) string {
 // urgency orders the findings of a summary.
 var urgency = map[regress.FindingKind]int{
 	regress.NewlyFailed: 0, regress.NoPeak: 1, regress.Weakened: 2, regress.FewerCopies: 3, regress.NewAnomaly: 4,
-	regress.BecameUnstable: 5, regress.DifferentWork: 6, regress.SlowerProgram: 7, regress.Regressed: 8, regress.LargeLoss: 9,
+	regress.BecameUnstable: 5, regress.DifferentWork: 6, regress.SlowerProgram: 7, regress.Regressed: 8, regress.UnconfirmedLoss: 9,
 	regress.BiasedSide: 10, regress.Untestable: 11,
 }
 
 var findingNouns = map[regress.FindingKind]string{
-	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.LargeLoss: "inconclusive change",
+	regress.NewlyFailed: "failed run", regress.SlowerProgram: "slower executable", regress.Regressed: "smaller regression", regress.UnconfirmedLoss: "inconclusive change",
 	regress.NoPeak: "lost peak", regress.DifferentWork: "work difference", regress.BecameUnstable: "unstable configuration",
 	regress.BiasedSide: "biased comparison", regress.Weakened: "weaker guarantee", regress.NewAnomaly: "anomalous configuration",
 	regress.Untestable: "untestable configuration", regress.FewerCopies: "replica reduction",

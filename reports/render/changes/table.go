@@ -18,7 +18,7 @@ var assessments = map[regress.Assessment]string{
 	regress.TooFewSeeds:       "inconclusive",
 	regress.SeedsNeeded:       "needs more seeds",
 	regress.TooFewCommits:     "not tested",
-	regress.VersionsDiffer:    "versions differ",
+	regress.ModelDiffers:      "model differs",
 	regress.DefinitionsDiffer: "definitions differ",
 	regress.LoadsDiffer:       "loads differ",
 	regress.NotComparable:     "not comparable",

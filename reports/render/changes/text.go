@@ -87,8 +87,10 @@ func (v View) introduction() []string {
 	if rep.Settings != nil {
 		lines = append(lines, "settings that differ: "+Settings(rep))
 	}
-	if !rep.Comparable() {
-		lines = append(lines, "The results are from versions "+rep.Versions[0]+" and "+rep.Versions[1]+" of Interleave, whose cost models or defaults differ (see CHANGELOG.md). Changes are not counted as regressions.")
+	if versions := "The results are from versions " + rep.Versions[0] + " and " + rep.Versions[1] + " of Interleave"; rep.OtherModel {
+		lines = append(lines, versions+", whose models or defaults differ for these runs (see CHANGELOG.md).")
+	} else if !rep.Comparable() {
+		lines = append(lines, versions+".")
 	}
 	if rep.Added > 0 {
 		lines = append(lines, "only in the new results: "+units.Quantity(uint64(rep.Added), "run", "runs"))
@@ -133,8 +135,8 @@ func tableHeading(rep *regress.Report) string {
 func (v View) certainty() []string {
 	_, warnings := v.Qualifications().Lines(finding.Warning)
 	lines := append(v.loadChanges(len(v.Changed)), warnings...)
-	lines = append(lines, v.allowanceNote(), v.possibleLosses(), v.ToleratedLosses(), v.noRegression())
-	if v.Comparable() && v.Tests > 0 {
+	lines = append(lines, v.allowanceNote(), v.ToleratedLosses(), v.noRegression())
+	if v.Tests > 0 {
 		families := units.Quantity(uint64(v.Tests), "test", "tests")
 		if v.NamedTests > 0 {
 			families += ", and separately for " + units.Quantity(uint64(v.NamedTests), "test", "tests") + " of the added metrics"
@@ -147,10 +149,10 @@ func (v View) certainty() []string {
 // noRegression returns the conclusion for changed runs without a finding, and otherwise "".
 func (v View) noRegression() string {
 	switch {
-	case v.Different == 0, !v.Comparable(), v.Worse(), v.Inconclusive(), v.Withheld != nil:
+	case v.Different == 0, v.Worse(), v.Inconclusive(), v.Withheld != nil:
 		return ""
 	case v.Tests+v.NamedTests == 0:
-		return "No metric could be tested."
+		return "No metric could be tested, but none is worse by more than the " + v.Tolerance.String() + " tolerance."
 	}
 	text := "No statistically significant regression beyond the " + v.Tolerance.String() + " tolerance."
 	if v.NamedTests > 0 && v.Tolerance.Named != nil {
@@ -159,22 +161,13 @@ func (v View) noRegression() string {
 	return text
 }
 
-// possibleLosses names the unconfirmed losses that do not affect the verdict.
-func (v View) possibleLosses() string {
-	runs := v.selected(func(c *regress.ChangedConfiguration) []*regress.Change { return c.Possible })
-	if runs == nil {
-		return ""
-	}
-	return "POSSIBLE REGRESSION  " + v.listRuns(runs, sizedChange) + ". " + v.remedy(allChanges(runs))
-}
-
 // remedy says why the changes are not confirmed, and what to rerun to confirm or rule them out.
 func (v View) remedy(changes []*regress.Change) string {
 	switch {
-	case !v.Comparable() && v.Suggest.Command == suggest.Nightly:
-		return "The versions differ."
-	case !v.Comparable():
-		return "The versions differ; rerun the baseline with the new version."
+	case v.OtherModel && v.Suggest.Command == suggest.Nightly:
+		return "The model may be the cause."
+	case v.OtherModel:
+		return "The model may be the cause; rerun the baseline with the new version."
 	case !slices.ContainsFunc(changes, func(c *regress.Change) bool { return !c.ExplainedByLoad() }):
 		return "Noise in the search for the peak may explain this; compare at a fixed number of clients."
 	}
@@ -186,6 +179,9 @@ func (v View) remedy(changes []*regress.Change) string {
 		}
 	}
 	text := "Inconclusive with " + units.Quantity(uint64(have), "seed", "seeds") + "; use " + longer + v.seeds(want)
+	if slices.ContainsFunc(changes, (*regress.Change).RestsOnOneElection) {
+		text = "Another election may take twice as long. " + text
+	}
 	if v.Suggest.Command == suggest.Nightly { // The baseline would take tonight's results for the added seeds.
 		text += ", and accept a night without the change first"
 	}
