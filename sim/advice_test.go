@@ -277,7 +277,10 @@ var allAdvice = []advice{{
 }, {
 	kind: finding.OutlastsLimit, phrase: "foundationdb.lifetime=", helped: progresses,
 	quick: oneShard + "protocol=foundationdb replication=quorum workload-param=op-think=6s read=1 clients=3 warmup=0s requests=20",
-	more:  []string{"protocol=foundationdb workload=tpcc replication=quorum network=300ms requests=100"},
+	more: []string{
+		"protocol=foundationdb workload=tpcc replication=quorum network=300ms requests=100",
+		"protocol=foundationdb workload=tpcc replication=quorum network=100ms requests=60 attempt-timeout=8s",
+	},
 }, {
 	phrase: "even when it is alone): try a longer", helped: progresses, relaxed: map[string]string{"attempt-timeout": "300ms"},
 	quick: slowOps + "attempt-timeout=20ms warmup=0s requests=20",

@@ -32,6 +32,8 @@ func (r *run) explainAbortsAlone() message.Message {
 		args := note.Args{Subject: p.Name, Limit: r.params.Duration(p.Name), Changes: raised}
 		if pipelined := (note.Changes{}).Set("pipeline", "true"); helps(pipelined) {
 			args.Changes = pipelined // This keeps the protocol as it is.
+		} else if timeout := r.spec.AttemptTimeout; 0 < timeout && timeout < ample { // It would be the next limit.
+			args.Changes = raised.Set("attempt-timeout", units.Duration(ample))
 		}
 		r.note(finding.OutlastsLimit, args)
 		return finding.TimeLimitAdvice(args)
