@@ -39,6 +39,13 @@ func TestAutoSeedsAddBatches(t *testing.T) {
 	}
 }
 
+func TestUnequalElectionsAddSeeds(t *testing.T) {
+	c, first, _ := run(t, "command=run&protocol=occ&distribution=uniform&ops=1&clients=2&think=20ms&crash=n1@150ms%2B300ms&duration=700ms&rpc-timeout=20ms&election-timeout=100ms,200ms")
+	if len(first.Jobs) != 2 || !strings.Contains(c.mustDownload(t, "report.html"), "mean of 5 seeds") {
+		t.Errorf("%d runs at first: want 2, and then five seeds of each", len(first.Jobs))
+	}
+}
+
 func TestMetricOfALinkSelectsItsMap(t *testing.T) {
 	results := fake.Map("t=2", "2t=")
 	maps := charts.New(overview.New(results)).Maps()
