@@ -56,7 +56,12 @@ type boundCase struct {
 // casesFor returns a bound that the truth exceeds by 25%, and one that the truth is within half of. If the truth is
 // infinite, there is only the first, at three times the value of the base run.
 func casesFor(metric string, t truth, base float64) []boundCase {
-	beyond := boundCase{withRoom(metric, t.mean, 1/1.25), beyondBound}
+	room := 1 / 1.25
+	// A noisy value is a hard case, so its bound moves further away to keep the right verdict known, but at most to half.
+	if certain := 1 - 2.5*t.standardError/t.mean; certain >= 0.5 {
+		room = min(room, certain)
+	}
+	beyond := boundCase{withRoom(metric, t.mean, room), beyondBound}
 	within := boundCase{withRoom(metric, t.mean, 2), withinBound}
 	misses, meets := t.above, t.below
 	if metric == "throughput" {

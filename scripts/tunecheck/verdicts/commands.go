@@ -118,11 +118,17 @@ func (t *trial) drawAndRun() error {
 // openLoop gives the command an arrival rate of 30% to 130% of the throughput of a closed loop, and leaves the number
 // of clients to the program.
 func (t *trial) openLoop(d drawer, closed command) error {
+	share := d.between(0.3, 1.3)
+	// Most closed loops are far from saturating the system. Only a crowded one gives a rate near or above its capacity.
+	if !t.command.isTransient() && d.chance(0.4) {
+		closed = closed.with("clients", "256")
+		share = d.between(0.8, 1.3)
+	}
 	runs, err := t.measure(closed.and("--replication quorum --warmup 1s --requests 1000"))
 	if err != nil {
 		return err
 	}
-	rate := max(1, runs[0]["throughput"]*d.between(0.3, 1.3))
+	rate := max(1, runs[0]["throughput"]*share)
 	t.command = t.command.without("clients").without("think").with("rate", fmt.Sprintf("%.0f", rate))
 	return nil
 }

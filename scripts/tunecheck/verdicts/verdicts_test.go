@@ -76,11 +76,12 @@ func TestBoundsAroundTheTruth(t *testing.T) {
 		truth  truth
 		want   string
 	}{
-		{"p99", truth{mean: 10e6, standardError: 0.9e6}, "misses p99 < 8000us; meets p99 < 20000us"},
-		{"p99", truth{mean: 10e6, standardError: 1.1e6}, "may miss p99 < 8000us; meets p99 < 20000us"},
+		{"p99", truth{mean: 10e6, standardError: 0.7e6}, "misses p99 < 8000us; meets p99 < 20000us"},
+		{"p99", truth{mean: 10e6, standardError: 2e6}, "misses p99 < 5000us; meets p99 < 20000us"},
+		{"p99", truth{mean: 10e6, standardError: 2.1e6}, "may miss p99 < 8000us; meets p99 < 20000us"},
 		{"long.max", truth{mean: 10e6, atLeast: true}, "misses long.max < 8000us; may meet long.max < 20000us"},
 		{"p99.9", truth{mean: math.Inf(1)}, "misses p99.9 < 3000us"},
-		{"throughput", truth{mean: 100, standardError: 12}, "misses throughput > 125.00; meets throughput > 50.00"},
+		{"throughput", truth{mean: 100, standardError: 7}, "misses throughput > 125.00; meets throughput > 50.00"},
 		{"throughput", truth{mean: 100, standardError: 26}, "may miss throughput > 125.00; may meet throughput > 50.00"},
 		{"abort_ratio", truth{mean: 0.6}, "misses abort_ratio < 48.0000%"},
 		{"starved", truth{}, "meets starved < 1.0000%"},
