@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/reports"
 	"interleave/sim/pool"
 	"interleave/sim/spec"
 )
@@ -30,6 +31,19 @@ func TestTailIsComparedAtTheBaselinesLoad(t *testing.T) {
 	f.summary(nil)
 	f.engine = withCapacity(12_800, 3)
 	wantText(t, f.summary(ErrRegression), "p99 latency +50%", "compared at the baseline's 64 clients")
+}
+
+func TestFurtherSeedsKeepTheLoadOfEachSide(t *testing.T) {
+	untestedTail := func(e pool.Engine) pool.Engine {
+		return after(e, func(_ spec.Run, r *reports.Result) { r.Confidence.P99NS = nil })
+	}
+	f := newFixture(t)
+	f.spec = "protocol: 2pl\ndistribution: zipfian\nreplication: quorum\nclients: peak\n"
+	f.engine = untestedTail(withCapacity(6400, 4))
+	f.expect(nil)
+	f.engine = untestedTail(withCapacity(12_800, 10))
+	wantText(t, f.summary(ErrRegression), "p99 latency +150%", "compared at the baseline's 64 clients", "2 more runs")
+	wantEqual(t, "the edit", f.last().Edit, "")
 }
 
 func TestPeakThroughput(t *testing.T) {

@@ -71,8 +71,7 @@ func (n *night) settle(ctx context.Context, matches []regress.Match) (*regress.R
 		for i := range matches {
 			m := &matches[i]
 			key, have := keyOf(m.New.Runs[0]), len(m.New.Runs)
-			inDoubt := slices.ContainsFunc(rep.Unconfirmed, func(f regress.Finding) bool { return f.Kind == regress.UnconfirmedLoss && keyOf(f.Runs[0]) == key })
-			if !inDoubt || rep.Worse() || stuck[key] || rank.NextSeeds(have) == have {
+			if stuck[key] || !needsSeeds(rep, m) {
 				continue
 			}
 			seeds := seedsAfter(m.New.Runs, rank.NextSeeds(have)-have)
@@ -94,10 +93,18 @@ func (n *night) settle(ctx context.Context, matches []regress.Match) (*regress.R
 			continue
 		}
 		if runs := len(n.further[furtherFile]); runs > 0 {
-			n.report.announce(title, "A loss was in doubt, so each side got "+units.Plural(runs, "more run")+".")
+			n.report.announce(title, "The comparison was inconclusive at first, so each side got "+units.Plural(runs, "more run")+".")
 		}
 		return rep, nil
 	}
+}
+
+// needsSeeds reports whether m has a loss in doubt, on which the verdict depends, and has fewer than the most seeds.
+func needsSeeds(rep *regress.Report, m *regress.Match) bool {
+	inDoubt := slices.ContainsFunc(rep.Unconfirmed, func(f regress.Finding) bool {
+		return f.Kind == regress.UnconfirmedLoss && keyOf(f.Runs[0]) == keyOf(m.New.Runs[0])
+	})
+	return inDoubt && !rep.Worse() && rank.NextSeeds(len(m.New.Runs)) > len(m.New.Runs)
 }
 
 func joined(a, b regress.Sample) regress.Sample {

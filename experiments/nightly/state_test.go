@@ -10,8 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
+	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/regress"
 	"interleave/sim/spec"
 )
@@ -181,9 +183,9 @@ func TestAddedSeedsDoNotDiluteARegression(t *testing.T) {
 // each with the given relative standard error. It returns the number of nights that do not pass.
 func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 	const configurations, seeds, tolerance = 6, 5, regress.DefaultTolerance
-	draw := func(configuration int) regress.Sample {
+	draw := func(configuration, from, to int) regress.Sample {
 		var runs []*reports.Result
-		for seed := range seeds {
+		for seed := from; seed < to; seed++ {
 			value := func(mean float64) float64 { return mean * math.Exp(noise*random.NormFloat64()) }
 			// An estimate from 20 batches has an error of a sixth.
 			r := measures{value(1000), value(1e6), value(4e6), noise * (1 + random.NormFloat64()/6)}.result(2000)
@@ -197,16 +199,31 @@ func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 	stored := map[string][]regress.Sample{}
 	for night := range nights + 1 {
 		e := entry{ID: fmt.Sprint(night), Verdict: passed, Improved: metricsOf{}}
-		matches := make([]regress.Match, configurations)
+		matches, counts := make([]regress.Match, configurations), make([]int, configurations)
 		for i := range matches {
-			stored[e.ID] = append(stored[e.ID], draw(i))
-			key := keyOf(stored[e.ID][i].Runs[0])
-			matches[i] = regress.Match{Old: []regress.Reference{{Sample: stored["0"][i]}}, New: stored[e.ID][i], Regressed: s.regressed[key]}
-			for _, g := range s.gains[key] {
-				matches[i].Old = append(matches[i].Old, regress.Reference{Sample: stored[g.night][i], Metrics: g.metrics})
+			stored[e.ID] = append(stored[e.ID], draw(i, 0, settingtable.MostSeeds))
+			counts[i] = seeds
+		}
+		var rep *regress.Report
+		for added := true; added; {
+			for i := range matches {
+				of := func(night string) regress.Sample { return sampleOf(stored[night][i].Runs[:counts[i]]) }
+				key := keyOf(stored[e.ID][i].Runs[0])
+				matches[i] = regress.Match{Old: []regress.Reference{{Sample: of("0")}}, New: of(e.ID), Regressed: s.regressed[key]}
+				if counts[i] > seeds {
+					matches[i].ErrorShare = rank.LookShare(counts[i])
+				}
+				for _, g := range s.gains[key] {
+					matches[i].Old = append(matches[i].Old, regress.Reference{Sample: of(g.night), Metrics: g.metrics})
+				}
+			}
+			rep, added = regress.CompareMatched(matches, regress.Uniform(tolerance)), false
+			for i := range matches {
+				if needsSeeds(rep, &matches[i]) {
+					counts[i], added = rank.NextSeeds(counts[i]), true
+				}
 			}
 		}
-		rep := regress.CompareMatched(matches, regress.Uniform(tolerance))
 		if rep.Worse() || rep.Inconclusive() {
 			e.Verdict, e.Regressed = worse, assessedAs(regress.Regression, rep)
 			failed++
@@ -214,7 +231,7 @@ func noisyHistory(random *rand.Rand, nights int, noise float64) (failed int) {
 		improved := assessedAs(regress.Improvement, rep)
 		for i, m := range matches {
 			if key := keyOf(m.New.Runs[0]); improved[key] != nil {
-				e.Improved[key] = confirmed(m, draw(i), improved[key], regress.Uniform(tolerance))
+				e.Improved[key] = confirmed(m, draw(i, 0, counts[i]), improved[key], regress.Uniform(tolerance))
 			}
 		}
 		maps.DeleteFunc(e.Improved, func(_ string, metrics []string) bool { return len(metrics) == 0 })

@@ -10,7 +10,7 @@ const (
 	OK           = 0
 	Failed       = 1   // a check failed, or a run crashed
 	BadInput     = 2   // a flag, setting or file is invalid
-	Inconclusive = 3   // the runs cannot decide a threshold, or a large change in a comparison
+	Inconclusive = 3   // the runs cannot decide a threshold, or a loss in a comparison
 	Interrupt    = 130 // stopped by SIGINT, by shell convention
 )
 
