@@ -30,7 +30,6 @@ import "embed"
 //go:embed course/render/*[^_]????.go course/render/*[^t].go
 //go:embed course/repcrec/*[^_]????.go course/repcrec/*[^t].go
 //go:embed course/sessions/*[^_]????.go course/sessions/*[^t].go course/sessions/text.go
-//go:embed experiments/autoseed/*[^_]????.go experiments/autoseed/*[^t].go
 //go:embed experiments/eventrun/*[^_]????.go experiments/eventrun/*[^t].go
 //go:embed experiments/followup/*[^_]????.go experiments/followup/*[^t].go
 //go:embed experiments/htmlreport/*[^_]????.go

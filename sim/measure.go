@@ -8,6 +8,7 @@ import (
 	"interleave/nodes"
 	"interleave/reports/analysis/collect"
 	"interleave/reports/result"
+	"interleave/sim/internal/dedicated"
 	"interleave/txnproto"
 	"interleave/txnproto/engine/client"
 	"interleave/txnproto/engine/execmode"
@@ -60,6 +61,11 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int, co
 	}
 	if w, ok := r.workload.(txnproto.Standardized); ok {
 		res.SetStandard(w.Standard())
+	}
+	if w, ok := r.workload.(dedicated.Workload); ok {
+		for i, weight := range w.ClassWeights() {
+			res.Classes[i].NeverDrawn = weight > 0 && res.Classes[i].Requests() == 0
+		}
 	}
 	r.result = res
 }

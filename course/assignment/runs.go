@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/experiments/followup"
 	"interleave/experiments/prototest"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/shell"
@@ -145,7 +146,8 @@ type Simulation struct {
 	// Results are set once the runs have passed their checks.
 	Results []*reports.Result
 
-	command string // repeats the runs
+	runs    []spec.Run // those of Results
+	command string     // repeats the runs
 }
 
 // properties returns run and goal, if the assignment has them.
@@ -178,7 +180,7 @@ func (m *Simulation) execute(ctx context.Context) *property.Failure {
 		r := results[i]
 		return prototest.FailureOf(fmt.Errorf("%s has the verdict %s", runtext.Name(r), r.Verdict), pool.FailureCommand(runs[i], r))
 	}
-	m.Results = results
+	m.runs, m.Results = runs, results
 	return nil
 }
 
@@ -188,10 +190,14 @@ func (m *Simulation) checkGoal(ctx context.Context) *property.Failure {
 			return f
 		}
 	}
+	results, err := followup.ForBounds(m.Assignment.Goal, m.runs, m.Results, followup.InProcess(ctx, m.Engine))
+	if err != nil {
+		return prototest.FailureOf(err, m.command)
+	}
 	var missed []string
 	var details string
 	for _, condition := range m.Assignment.Goal {
-		if text, verdict := summary.CheckThresholds(metric.Conjunction{condition}, m.Results, layout.ScreenWidth); verdict != gate.Met {
+		if text, verdict := summary.CheckThresholds(metric.Conjunction{condition}, results, layout.ScreenWidth); verdict != gate.Met {
 			missed, details = append(missed, condition.String()), details+text
 		}
 	}

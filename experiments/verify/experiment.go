@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/experiments/autoseed"
+	"interleave/experiments/followup"
 	"interleave/experiments/htmlreport"
 	"interleave/internal/base/input"
 	"interleave/internal/base/units"
@@ -89,20 +89,15 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 			return err
 		}
 	}
-	jobs := pool.NewJobs(e.runs)
-	for i, stored := range e.stored {
-		if stored.RaftModel {
-			jobs[i].Mode = pool.OnModel
-		}
-	}
-	results, err := v.Execute(ctx, jobs)
-	if ctx.Err() != nil {
-		return errInterrupted
-	}
+	results, err := e.repeat(ctx, v)
 	if err != nil {
 		return err
 	}
-	if err := e.compareResults(v, results); err != nil {
+	followUps, err := e.followUps()
+	if err == nil && followUps.runs != nil {
+		_, err = followUps.repeat(ctx, v)
+	}
+	if err != nil {
 		return err
 	}
 	if e.measured > 0 {
@@ -139,9 +134,51 @@ func (e *experiment) reproduce(ctx context.Context, v *Verifier) error {
 	return nil
 }
 
+// repeat executes the runs, and returns their results if they equal the stored ones.
+func (e *experiment) repeat(ctx context.Context, v *Verifier) ([]*reports.Result, error) {
+	jobs := pool.NewJobs(e.runs)
+	for i, stored := range e.stored {
+		if stored.RaftModel {
+			jobs[i].Mode = pool.OnModel
+		}
+	}
+	results, err := v.Execute(ctx, jobs)
+	if ctx.Err() != nil {
+		return nil, errInterrupted
+	}
+	if err != nil {
+		return nil, err
+	}
+	return results, e.compareResults(v, results)
+}
+
+// followUps returns the follow-up runs of the stored results, as an experiment that can be repeated.
+func (e *experiment) followUps() (*experiment, error) {
+	all := &experiment{dir: e.dir, otherSource: e.otherSource, program: e.program}
+	for i, stored := range e.stored {
+		for n, f := range stored.FollowUps {
+			name := fmt.Sprintf("%s, follow-up run %d", e.names[i], n+1)
+			run, err := followup.Derive(&e.runs[i], stored, f.Changes)
+			if err != nil {
+				return nil, mismatchf("%s: %s", name, input.Printable(err.Error()))
+			}
+			all.add(name, f.Result)
+			all.runs = append(all.runs, run)
+		}
+	}
+	return all, nil
+}
+
 // describeReproduced returns the lines that say what was found to be identical. noun names one of the results.
 func (e *experiment) describeReproduced(noun string) string {
 	count := units.Plural(len(e.stored), noun)
+	followUps := 0
+	for _, r := range e.stored {
+		followUps += len(r.FollowUps)
+	}
+	if followUps > 0 {
+		count += " and " + units.Plural(followUps, "follow-up run")
+	}
 	at := slices.IndexFunc(e.stored, isOfOtherRelease)
 	if at < 0 {
 		return count + " reproduced: identical events and metrics\n"
@@ -155,7 +192,7 @@ func (e *experiment) checkAutoSeeds(results []*reports.Result) error {
 	if !e.spec.HasAutoSeeds() || e.otherSource {
 		return nil
 	}
-	wanted, err := autoseed.Wanted(e.spec, e.runs, results)
+	wanted, err := followup.WantedSeeds(e.spec, e.runs, results)
 	if len(wanted) > 0 {
 		return mismatchf("runs are missing: the automatic seeds ask for more of %s", units.Plural(len(wanted), "row"))
 	}
@@ -247,6 +284,6 @@ func (e *experiment) comparable(stored, repeated *reports.Result) *reports.Resul
 	}
 	r.Version, r.Wall, r.Row = repeated.Version, nil, nil // They describe the program, the machine and the experiment, not the run.
 	r.ConditionalSettings, r.AutoSeeds, r.ProtocolFile = nil, false, repeated.ProtocolFile
-	r.ValueDigest = repeated.ValueDigest
+	r.ValueDigest, r.FollowUps = repeated.ValueDigest, nil // Those are repeated separately.
 	return r
 }

@@ -156,18 +156,30 @@ func WithLosses(results []*Result) []*Result {
 		if !r.Faulted() {
 			continue
 		}
-		run, a := *r, *r.Availability
-		a.ThroughputLost, a.faultFree = nil, 0
 		base := cmp.Or(withDetection[r.baselineKey()], without[r.baselineKey(settingtable.Timeouts...)])
-		if base != nil && !r.Verdict.Failed() {
-			a.faultFree = base.Throughput
-			if !a.SurgesOnly { // the further arrivals would count as a negative loss
-				a.ThroughputLost = new(1 - r.Throughput/base.Throughput)
-			}
-		}
-		run.Availability, results[i] = &a, &run
+		results[i] = r.withLoss(base)
 	}
 	return results
+}
+
+// withLoss returns a copy of a run with faults, which has its loss against base, as do its follow-up runs. base may be nil.
+func (r *Result) withLoss(base *Result) *Result {
+	if !r.Faulted() { // Another seed may leave a fault without a target.
+		return r
+	}
+	run, a := *r, *r.Availability
+	a.ThroughputLost, a.faultFree = nil, 0
+	if base != nil && !r.Verdict.Failed() {
+		a.faultFree = base.Throughput
+		if !a.SurgesOnly { // the further arrivals would count as a negative loss
+			a.ThroughputLost = new(1 - r.Throughput/base.Throughput)
+		}
+	}
+	run.Availability, run.FollowUps = &a, slices.Clone(r.FollowUps)
+	for i, f := range run.FollowUps {
+		run.FollowUps[i].Result = f.Result.withLoss(base)
+	}
+	return &run
 }
 
 // FaultFreeThroughput returns the throughput of the same run without faults, or 0 if WithLosses has found none.

@@ -179,7 +179,7 @@ func (d *resultDecoder) readRun() error {
 	if run.Committed > 0 || run.Throughput > 0 { // Any other run supports no answer.
 		err = reportjson.CheckComplete(text, run)
 	}
-	if err := cmp.Or(err, run.checkRanges()); err != nil {
+	if err := cmp.Or(err, run.checkRanges(), run.checkFollowUps()); err != nil {
 		return fmt.Errorf("%s, %w", name, err)
 	}
 	d.file.Runs = append(d.file.Runs, run)

@@ -113,6 +113,13 @@ func (k *Class) censoringSymptoms(m metric.Metric, tail float64) outcome.Outcome
 	return outcome.FallsBehind &^ endedTooSoon
 }
 
+// SharesBacklog reports whether the requests of a class wait in the backlog of the run, if it has one. All arrivals of an open loop share a
+// queue, unless priorities let some pass. An earlier phase may have ended before the backlog began.
+func (r *Result) SharesBacklog(k *Class) bool {
+	s := r.Settings()
+	return k.Name == metric.All || s.Rate > 0 && s.AdmissionOrder != "priority" && r.phaseOf(k.Name) == nil
+}
+
 // CensoredBy returns the symptom that makes a metric look better than the run is, or 0. It is only a part of gate.Bias, and
 // decides no answer. Nobody starves if all wait equally long, and a latency leaves out the requests that fail or pile up.
 func (r *Result) CensoredBy(m metric.Metric) outcome.Outcome {
@@ -124,7 +131,7 @@ func (r *Result) CensoredBy(m metric.Metric) outcome.Outcome {
 		if r.endsInOutage() && k.Unfinished > 0 { // These requests are young, but may have to wait for long.
 			return cmp.Or((r.Outcome() & k.censoringSymptoms(m, tail)).Cause(), outcome.NoRecovery)
 		}
-		if k.Name == metric.All || k.hasLateUnfinished() || r.endsUnfinished(k) { // A class with priority can keep up while another does not.
+		if r.SharesBacklog(k) || k.hasLateUnfinished() || r.endsUnfinished(k) {
 			if symptom := r.Outcome() & k.censoringSymptoms(m, tail); symptom != 0 {
 				return symptom.Cause()
 			}

@@ -184,6 +184,9 @@ type Result struct {
 	OverTime OverTime `json:"over_time" former:"absent"`
 	Laws     []Law    `json:"laws"`
 
+	// FollowUps is nil unless further runs were made to settle a verdict on this one.
+	FollowUps []FollowUp `json:"follow_ups,omitempty"`
+
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
 	Wall *Wall `json:"wall,omitempty"`
 
@@ -324,16 +327,17 @@ type Fairness struct {
 
 // Class has the metrics of one transaction class, or of one group of clients.
 type Class struct {
-	Name          string            `json:"name"`                 // the name of the class or group
-	Committed     uint64            `json:"committed"`            // requests that committed
-	RolledBack    uint64            `json:"rolled_back"`          // requests that the application rolled back
-	Errors        uint64            `json:"errors,omitempty"`     // those among them that an error ended; since version 0.10
-	GivenUp       uint64            `json:"given_up"`             // requests abandoned at the retry limit or at their deadline
-	Misses        *Misses           `json:"misses,omitempty"`     // with deadlines: the requests that reached theirs
-	Unfinished    uint64            `json:"unfinished"`           // requests in progress at the end
-	Starved       uint64            `json:"starved"`              // the number (not the share) of starved requests
-	StarvedAborts map[string]uint64 `json:"starved_aborts"`       // the aborts of the starved requests, by reason
-	Starvation    *Starvation       `json:"starvation,omitempty"` // the threshold and the causes of starvation; since version 0.3
+	Name          string            `json:"name"`                  // the name of the class or group
+	Committed     uint64            `json:"committed"`             // requests that committed
+	RolledBack    uint64            `json:"rolled_back"`           // requests that the application rolled back
+	Errors        uint64            `json:"errors,omitempty"`      // those among them that an error ended; since version 0.10
+	GivenUp       uint64            `json:"given_up"`              // requests abandoned at the retry limit or at their deadline
+	Misses        *Misses           `json:"misses,omitempty"`      // with deadlines: the requests that reached theirs
+	NeverDrawn    bool              `json:"never_drawn,omitempty"` // true if the class had no request although its weight is positive; since version 0.13
+	Unfinished    uint64            `json:"unfinished"`            // requests in progress at the end
+	Starved       uint64            `json:"starved"`               // the number (not the share) of starved requests
+	StarvedAborts map[string]uint64 `json:"starved_aborts"`        // the aborts of the starved requests, by reason
+	Starvation    *Starvation       `json:"starvation,omitempty"`  // the threshold and the causes of starvation; since version 0.3
 	// ByClass is set in a zone, a locality or a phase, and counts its requests by transaction class if the workload has
 	// several; since version 0.12.
 	ByClass      []ClassCounts     `json:"by_class,omitempty"`

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/settingtable"
+	"interleave/internal/kernel/rng"
 )
 
 const seedName, autoSeeds = "seed", "auto"
@@ -26,7 +27,7 @@ func (a assignments) seeds() (all []string) {
 }
 
 // MayAddSeeds reports whether simulate run may add seeds to the given runs of s. Apart from automatic seeds, it may if they
-// compare failures on the default seed; see followup.ForOutages.
+// compare failures on the default seed; see followup.WantedSeeds.
 func (s *Spec) MayAddSeeds(runs []Run) bool {
 	if s.HasAutoSeeds() {
 		return true
@@ -42,6 +43,14 @@ func (s *Spec) MayAddSeeds(runs []Run) bool {
 		}
 	}
 	return withFailures > 1 && s.given.impliesByDefaults()
+}
+
+// OnSeed returns r on a seed that the program adds. That seed counts as given only if the seed of r was.
+func OnSeed(r *Run, seed rng.Seed) Run {
+	added := r.Clone()
+	added.Seed = seed
+	added.origin = newOrigin(&added, r.Given())
+	return added
 }
 
 // checkAutoSeeds rejects the settings that need to know all seeds in advance.

@@ -193,21 +193,37 @@ func costVersion(release string) string {
 	}
 }
 
+// Bounds returns the conditions of the goal, or nil if the task has none. REQUIRES: ParseLink has accepted the task.
+func (t Task) Bounds() metric.Conjunction {
+	if t.Goal == "" {
+		return nil
+	}
+	goal, err := metric.Goal.Parse(result.KnownMetrics(), t.Goal)
+	if err != nil {
+		panic("live: " + err.Error())
+	}
+	return goal
+}
+
+// mayChange reports whether the exercise leaves a setting to the student.
+func (l *Link) mayChange(name string) bool {
+	return !l.stays(name) && !slices.ContainsFunc(l.Fixed, func(s Setting) bool { return s.Name == name })
+}
+
 // Judge says whether results, which have the settings of s, do what the link asks for. It
 // returns nil when the link is no exercise.
 func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	if l.Goal == "" {
 		return nil
 	}
-	goal, err := metric.Goal.Parse(result.KnownMetrics(), l.Goal)
-	required, levelErr := l.requiredLevel()
-	if err = cmp.Or(err, levelErr); err != nil {
-		panic("live: " + err.Error()) // ParseLink has read both
+	required, err := l.requiredLevel()
+	if err != nil {
+		panic("live: " + err.Error()) // ParseLink has read it.
 	}
 	// A link omits empty fields, so a task without a text or a level has the code that earlier releases gave it.
 	task := Link{Task: l.Task, Version: costVersion(s.Get("version"))}
 	asked := sha256.Sum256([]byte(task.String()))
-	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}, Runs: summary.JudgeRuns(goal, results)}
+	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}, Runs: summary.JudgeRuns(l.Bounds(), results, l.mayChange)}
 	if required != history.NoLevel {
 		e.Requires = webtext.Guarantee(required)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/experiments/autoseed"
+	"interleave/experiments/followup"
 	"interleave/experiments/htmlreport"
 	"interleave/experiments/outfiles"
 	"interleave/experiments/search"
@@ -53,7 +53,7 @@ func planSweep(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 		results, err := execute("", jobsOf(runs))
 		if err == nil && s.MayAddSeeds(runs) {
 			previewer.first = results
-			_, results, err = autoseed.Complete(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
+			_, results, err = followup.ForRanking(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
 				return execute("adding seeds where the winner is open", jobsOf(more))
 			})
 		}

@@ -36,9 +36,8 @@ func assignmentOf(o *opened) *Assignment {
 	if o.link.Goal == "" {
 		return nil
 	}
-	goal, _ := metric.Goal.Parse(result.KnownMetrics(), o.link.Goal) // ParseLink has accepted it.
 	var conditions, labels, fixed []string
-	for _, c := range goal {
+	for _, c := range o.link.Bounds() {
 		conditions = append(conditions, describeCondition(c))
 	}
 	a := &Assignment{Goal: "Goal: " + strings.Join(conditions, " and "), Text: o.link.Text, Rules: "You may change any setting.", Editable: o.link.Free}
@@ -114,7 +113,7 @@ func gradeOf(o *opened, results []*result.Result) *Grade {
 	var changes, weaknesses []string
 	for i, isolation := range e.Isolation {
 		card := CardGrade{Text: "Goal met", Tone: toneBad, Values: webtext.Browser.Render(e.Runs[i].Values)}
-		if o.link.During != "" { // The card has the values of the phase.
+		if o.link.During != "" && !slices.ContainsFunc(o.link.Bounds().Metrics(), metric.Metric.OfPhase) { // The card has the values of the phase.
 			card.Values = "in the whole run, " + card.Values
 		}
 		switch verdict := e.Runs[i].Verdict; {

@@ -78,7 +78,7 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 	for i, differences := range timelines.Differences(o.runs, nil) {
 		r := &o.runs[i]
 		p.Cards = append(p.Cards, Card{
-			Key: fmt.Sprint(r.Command(), " ", horizon, p.During), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
+			Key: fmt.Sprint(r.Command(), " ", horizon, p.During, describeFollowUps(o, r)), Protocol: r.Protocol, Variant: describeSettings(differences), HasSchedules: conflict.Check(r) == nil,
 		})
 		if canSwitch && !slices.Contains(p.Protocols, r.Protocol) {
 			p.Protocols = append(p.Protocols, r.Protocol)
@@ -87,6 +87,14 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 	p.Contention, p.Chart = contentionOf(o), chartOf(o)
 	p.Contention.Adjustable = p.Contention.Adjustable && p.Exercise.allows("theta")
 	return p, nil
+}
+
+// describeFollowUps returns what decides the follow-up runs of a card, or "" if the link is no exercise.
+func describeFollowUps(o *opened, r *spec.Run) string {
+	if o.link.Goal == "" {
+		return ""
+	}
+	return fmt.Sprint(" ", o.link.Goal, r.Given())
 }
 
 func skewed(theta string) []weblink.Field {

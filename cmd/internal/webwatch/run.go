@@ -7,9 +7,11 @@ import (
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webapi"
 	"interleave/cmd/internal/webresult"
+	"interleave/experiments/followup"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/result"
+	"interleave/sim"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -53,7 +55,11 @@ func run(ctx context.Context, params runParams, progress webapi.Progress) (*Outc
 	if err != nil {
 		return nil, err
 	}
-	r := recording.Result
+	results, err := followup.ForBounds(o.link.Bounds(), o.runs[params.Run:params.Run+1], []*result.Result{recording.Result}, followup.InProcess(ctx, sim.Run))
+	if err != nil {
+		return nil, err
+	}
+	r := results[0]
 	encoded, err := webresult.Encode(r)
 	out := &Outcome{
 		Readings: readingsOf(r, o.class()), Findings: findingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),

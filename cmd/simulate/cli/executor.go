@@ -62,6 +62,18 @@ func (e *executor) runJobs(ctx context.Context, jobs []pool.Job) ([]*reports.Res
 	return e.pool().Resume(ctx, jobs, &e.store, build)
 }
 
+// update replaces the stored results of runs, if there is a store.
+func (e *executor) update(runs []spec.Run, stored, results []*reports.Result) error {
+	if e.store.Dir == "" {
+		return nil
+	}
+	build, err := buildID()
+	if err != nil {
+		return err
+	}
+	return e.store.Update(runs, stored, results, build)
+}
+
 // replay repeats a run in this process to record its timeline. keeper selects which transaction attempts to
 // retain, and the run stops as soon as keeper needs no more of them.
 func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Keeper) (*reports.Result, error) {

@@ -38,7 +38,7 @@ func judgeEverywhere(t *testing.T, settings, goal string) (*webwatch.Comparison,
 }
 
 func TestCardGivesTheReasonOfItsVerdict(t *testing.T) {
-	const base = "protocol=occ&distribution=uniform&replication=quorum&warmup=20ms&requests=300"
+	const base = "protocol=occ&distribution=uniform&replication=quorum&warmup=20ms&requests=300&seed=1"
 	c, _ := judgeEverywhere(t, base+"&keys=50", "abort_ratio<100%")
 	rounded := c.Summary.Grade.Cards[0].Values[len("abort rate: "):]
 	for _, c := range []struct{ settings, goal, want string }{
@@ -49,6 +49,22 @@ func TestCardGivesTheReasonOfItsVerdict(t *testing.T) {
 		if _, card := judgeEverywhere(t, base+c.settings, c.goal); !regexp.MustCompile(c.want).MatchString(oneLine(card.Text + " " + card.Values)) {
 			t.Errorf("%+v: got %+v", c, card)
 		}
+	}
+}
+
+func TestExerciseAdvisesOnlyFreeSettings(t *testing.T) {
+	const link = "protocol=occ&distribution=uniform&replication=quorum&warmup=20ms&requests=300&keys=50&rate=150&clients=2&goal=p99<10s&free="
+	for free, advised := range map[string]bool{"backoff,mpl": false, "backoff,requests": true} { // order: independent cases
+		if _, errs, code := command(shared, "", "run", "--link", link+free); code != exitInconclusive || strings.Contains(errs, "--requests") != advised {
+			t.Errorf("%s: exit code %d:\n%s", free, code, errs)
+		}
+	}
+}
+
+func TestCardHasFollowUpRuns(t *testing.T) {
+	_, card := judgeEverywhere(t, "protocol=2pl&distribution=uniform&replication=quorum&ops=1&clients=4&requests=200", "max<8ms")
+	if !strings.HasSuffix(card.Values, "(follow-up: mean of 3 seeds)") {
+		t.Errorf("%+v", card)
 	}
 }
 

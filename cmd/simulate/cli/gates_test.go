@@ -46,10 +46,10 @@ func TestBiasedValuesPassNoGate(t *testing.T) {
 		{shortLIFO + " --deadline 5s", "missed<0.1%", exitInconclusive, nil},
 		{uniformKeys + "--protocol 2pl --ops 3 --clients 4 --rate 2100 --max-open 20 --requests 2000", "p50<16ms", exitFailed, []string{"41% of the requests failed"}},
 		// The outage lasts 1.02 s.
-		{crash + "3s", "longest_outage<2s", exitInconclusive, []string{"can double by chance"}},
+		{crash + "3s", "longest_outage<2s", exitOK, []string{"follow-up: mean of"}},
 		{crash + "3s", "longest_outage<2100ms", exitOK, nil},
 		{shortLIFO, "p99<20ms", exitFailed, []string{"leaves out unfinished requests"}},
-		{aboveCapacity, "p99<200ms", exitInconclusive, []string{"INCONCLUSIVE p99 < 200ms", "use --extend both"}},
+		{aboveCapacity, "p99<200ms", exitInconclusive, []string{"INCONCLUSIVE p99 < 200ms", "run without --duration"}},
 		{aboveCapacity, "p99<200ms,p50<1ms", exitFailed, nil},
 		{uniformKeys + "--protocol 2pl --rate 1000 --duration 400ms", "p99<200ms,starved<1%", exitOK, nil},
 		{uniformKeys + "--protocol 2pl --clients 32 --mpl 16 --duration 400ms", "p99<200ms,starved<1%,shut_out=0", exitOK, nil},

@@ -8,13 +8,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"interleave/experiments/autoseed"
+	"interleave/experiments/followup"
 	"interleave/experiments/htmlreport"
 	"interleave/experiments/outfiles"
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/reports"
 	"interleave/reports/result"
+	"interleave/sim/pool"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
@@ -56,7 +57,7 @@ func (s *sweep) execute(ctx context.Context) ([]spec.Run, []*reports.Result, err
 	if err != nil || ctx.Err() != nil || !s.addsSeeds {
 		return s.runs, results, err
 	}
-	runs, results, err := autoseed.Complete(s.spec, s.runs, results, func(more []spec.Run) ([]*reports.Result, error) {
+	runs, results, err := followup.ForRanking(s.spec, s.runs, results, func(more []spec.Run) ([]*reports.Result, error) {
 		results, err := s.executor.run(ctx, more)
 		return results, cmp.Or(err, ctx.Err())
 	})
@@ -66,9 +67,22 @@ func (s *sweep) execute(ctx context.Context) ([]spec.Run, []*reports.Result, err
 	return runs, results, s.executor.store.Settle(runs)
 }
 
+// followUp returns the results with the follow-up runs that --require and the goal of an exercise need, and stores them.
+func (s *sweep) followUp(ctx context.Context, runs []spec.Run, results []*reports.Result) ([]*reports.Result, error) {
+	bounds := slices.Concat(s.output.metrics.require.all, s.link.link.Bounds())
+	followed, err := followup.ForBounds(bounds, runs, results, func(jobs []pool.Job) ([]*reports.Result, error) {
+		results, err := s.executor.pool().Run(ctx, jobs)
+		return results, cmp.Or(err, ctx.Err())
+	})
+	return followed, cmp.Or(err, s.executor.update(runs, results, followed))
+}
+
 // compare executes the runs and prints their results in order.
 func (s *sweep) compare(ctx context.Context) error {
 	runs, results, err := s.execute(ctx)
+	if err == nil && ctx.Err() == nil {
+		results, err = s.followUp(ctx, runs, results)
+	}
 	results = store.NameRows(s.spec, results)
 	var done []*reports.Result
 	var unfinished []string

@@ -156,13 +156,13 @@ func (s Side) neverRan() (all finding.Caveats) {
 	return all
 }
 
-// hasWeight reports whether a class occurred in any run, or in the pilot run, which searches for rare classes. A result
-// also lists the classes whose weight is 0.
+// hasWeight reports whether a class is part of the workload's mix, since a result also lists the classes whose weight is 0. If the
+// workload does not declare its weights, the class must have occurred in a run or in the pilot run, which searches for rare classes.
 func (s Side) hasWeight(class string) bool {
 	return slices.ContainsFunc(s.Runs, func(r *result.Result) bool {
 		k := groupIn(r, class)
 		inPilot := k.Starvation != nil && k.Starvation.Threshold != nil && k.Starvation.Threshold.UncontendedNS > 0
-		return inPilot || k.Requests() > 0
+		return k.NeverDrawn || inPilot || k.Requests() > 0
 	})
 }
 

@@ -44,7 +44,7 @@ func (c censoring) bias(r *result.Result, k *result.Class) outcome.Outcome {
 	case c == censoredOutage:
 	case stuck > 0:
 		symptoms = outcome.FallsBehind | outcome.ShutOut | outcome.Trend | outcome.ShortWindow
-	case k.Name == metric.All: // A class with priority can keep up while another does not.
+	case r.SharesBacklog(k):
 		symptoms = outcome.FallsBehind
 	}
 	if symptom := (r.Outcome() & symptoms).Cause(); symptom != 0 || !endsInOutage(r) {

@@ -63,14 +63,6 @@ func neverRan(class string, r *result.Result) bool {
 		slices.ContainsFunc(caveat.Of(caveat.Side{Runs: []*result.Result{r}}).Only(finding.NeverRan), func(c finding.Caveat) bool { return c.Group == k.Name })
 }
 
-// SeedSuffices reports whether a run that meets a bound needs no other seeds beside it. The length of an outage depends on
-// an election timeout, which another seed can double.
-func SeedSuffices(c metric.Comparison, r *result.Result) bool {
-	value, _ := c.Metric.Of(r)
-	hasElection := r.Availability != nil && len(r.Availability.Failovers) > 0
-	return !hasElection || !c.Metric.Faults || c.Metric.Unit != metric.Time || c.Holds(2*value)
-}
-
 // BiasOverSeeds returns the biases of a metric over runs that differ only in their seeds. As in steady.Of, the signs of a short
 // run have false positives, so they need half of the runs.
 func BiasOverSeeds(m metric.Metric, runs ...*result.Result) (symptoms outcome.Outcome) {

@@ -8,7 +8,6 @@ import (
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/steady"
-	"interleave/reports/finding"
 	"interleave/reports/result"
 )
 
@@ -30,36 +29,35 @@ func (c ThresholdCheck) Of(r *result.Result) Judgement {
 			return j
 		}
 	}
-	return Judgement{Run: r, Verdict: gate.Missed}
+	return unmet(r)
 }
 
-// Judgement says whether a run meets a threshold, and with which value.
+// Judgement says whether a run meets a threshold, and on which evidence.
 type Judgement struct {
-	Run         *result.Result
-	Verdict     gate.Verdict
-	Value       float64
-	Defined     bool
-	gate.Reason         // why the run does not meet the threshold, although its value does
-	distance    float64 // from the bound
+	Run *result.Result
+	gate.Judgement
+	distance float64 // from the bound
 }
 
-// CheckThreshold tests runs against a threshold. gate.Judge decides, but a run misses it if it
+// CheckThreshold tests runs against a threshold. gate.Settle decides, but a run misses it if it
 // stands in for a peak that does not exist. Availability metrics apply only to runs with a fault plan, and the
 // missed share only to those with deadlines.
 func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdCheck) {
-	oneSeed := !slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Settings().Seed != runs[0].Settings().Seed })
 	for _, r := range runs {
+		if s := r.Settings(); !s.WasGiven("seed") && s.IsExplicit("seed") {
+			continue // A comparison of outages has added it. The follow-up runs of the first seed stand for all.
+		}
 		if t.Metric.Faults && r.Availability == nil || t.Metric.Name == metric.Missed && !result.HasDeadlines(r) {
 			continue
 		}
-		switch j := judge(t, r, oneSeed); j.Verdict {
+		switch j := judge(t, r); j.Verdict {
 		case gate.Missed:
 			c.Misses = append(c.Misses, j)
 		case gate.Inconclusive:
 			c.Doubts = append(c.Doubts, j)
 		case gate.Met:
 			c.Met = append(c.Met, j)
-			if steady.Of(r).NotSteady() {
+			if steady.Of(j.Decisive).NotSteady() {
 				c.Unsteady++
 			}
 		}
@@ -69,18 +67,18 @@ func CheckThreshold(t metric.Comparison, runs []*result.Result) (c ThresholdChec
 	return c
 }
 
-func judge(t metric.Comparison, r *result.Result, oneSeed bool) Judgement {
-	v, defined := t.Metric.Of(r)
+func judge(t metric.Comparison, r *result.Result) Judgement {
 	if r.Peak != nil && r.Peak.Shape == result.PeakNone {
-		return Judgement{Run: r, Verdict: gate.Missed, distance: math.Inf(1)}
+		return unmet(r)
 	}
-	j := Judgement{Run: r, Value: v, Defined: defined, distance: math.Abs(v - t.Bound)}
-	j.Verdict, j.Reason = gate.Judge(t, r)
-	switch {
-	case !defined, !j.Valid():
-		j.distance = math.Inf(1)
-	case j.Verdict == gate.Met && oneSeed && !gate.SeedSuffices(t, r):
-		j.Verdict, j.Reason = gate.Inconclusive, gate.Reason{Finding: finding.OneSeed}
+	j := Judgement{Run: r, Judgement: gate.Settle(t, r), distance: math.Inf(1)}
+	if j.Defined && j.Valid() {
+		j.distance = math.Abs(j.Value - t.Bound)
 	}
 	return j
+}
+
+// unmet returns the judgement of a run that has no value to test.
+func unmet(r *result.Result) Judgement {
+	return Judgement{Run: r, Verdict: gate.Missed, Decisive: r, distance: math.Inf(1)}
 }

@@ -40,7 +40,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	critical, others := found.Lines(finding.Detail)
 	_, err := io.WriteString(w, prose.Sections(
 		heading, t.Sentences(critical), rankingTable(ranked, t.Printer), t.summary(), ranktext.OwnSettings(all).Text(t.Printer), verdicts+t.Sentences(others),
-		ranktext.Optima(ranked.Choice()).Text(t.Printer), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(),
+		ranktext.Optima(ranked.Choice()).Text(t.Printer), crossoverTable(ranked, t.Printer), t.availability(), t.availabilityOverSeeds(), t.faultEvents(), t.checkTable(), t.overSeeds(), t.loadCurves(), t.intervals(), t.followUps(),
 		t.outcomes(), t.deadlines(), t.breakdown(), t.aborts(), t.classes(), t.standards(), t.clientGroups(), t.followerReads(),
 		t.placementLines(), t.phases(), t.clientZones(), t.localities(), t.elections(), t.resources(), t.zoneTraffic(), t.oracles(), t.counters(),
 		t.accessPaths(), t.hotKeys(), t.starvationTable(), t.starvedAborts(), t.slowestStarved(), t.RerunLine(found.Remedies()...)+sensitivityLine(ranked, t.Printer),

@@ -13,6 +13,7 @@ import (
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/settings"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 	"interleave/reports/result/fake"
@@ -167,7 +168,8 @@ func TestRankedLayouts(t *testing.T) {
 func TestThresholds(t *testing.T) {
 	faulted := fake.Point("a", `"fault":"crash:n1@1s"`, 1, 70, 2)
 	faulted.Availability = &result.Availability{Faults: []result.Fault{{}}}
-	faults := []*result.Result{fake.Point("a", `"fault":"none"`, 1, 100, 2), faulted}
+	onGivenSeed := func(r *result.Result) *result.Result { return r.AskedFor(settings.Request{Given: []string{"seed"}}) }
+	faults := []*result.Result{fake.Point("a", `"fault":"none"`, 1, 100, 2), onGivenSeed(faulted)}
 	var elections []*result.Result
 	for seed := range 2 {
 		r := fake.Point("a", `"fault":"crash:n1@1s"`, seed, 70, 2)
@@ -187,9 +189,9 @@ func TestThresholds(t *testing.T) {
 		{"p99 < 110ns", fake.TwoProtocols("ops", 10, 20), "MISSED  p99 < 110ns in 2 of 4 runs\n  b, ops 2: 120 ns\n  b, ops 1: 110 ns\n"},
 		{"abort_ratio = 0", unfinished, "INCONCLUSIVE  abort_ratio = 0 in 2 of 4 runs\n  2 runs without a result\n"},
 		{"throughput_lost < 31%", faults, "met     throughput_lost < 31% in 1 run: 30.0%\n"},
-		{"unavailable < 2s", elections[:1], "INCONCLUSIVE  unavailable < 2s in 1 of 1 run\n  a: 1.00 s, but that can double by chance; use --seed 1..5\n"},
-		{"unavailable <= 2s", elections[:1], "met     unavailable <= 2s in 1 run: 1.00 s\n"},
-		{"unavailable < 2s", elections, "met     unavailable < 2s in 2 runs, at worst: 1.00 s\n"},
+		{"unavailable < 2s", elections[1:], "INCONCLUSIVE  unavailable < 2s in 1 of 1 run\n  a: 1.00 s, but only follow-up runs can confirm that; simulate run makes them\n    if it is given the condition\n"},
+		{"unavailable <= 3s", elections[1:], "met     unavailable <= 3s in 1 run: 1.00 s\n"},
+		{"unavailable < 2s", []*result.Result{onGivenSeed(elections[0]), onGivenSeed(elections[1])}, "met     unavailable < 2s in 2 runs, at worst: 1.00 s\n"},
 		{"recovery < 1s", faults, "MISSED  recovery < 1s in 1 of 1 run\n  a, fault crash:n1@1s: undefined\n"},
 	} {
 		all, err := metric.Threshold.Parse(result.KnownMetrics(), c.text)

@@ -10,12 +10,10 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/regress"
 	"interleave/reports/analysis/runset"
-	"interleave/reports/analysis/steady"
 	"interleave/reports/finding"
 	"interleave/reports/render/prose"
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
-	"interleave/reports/result/note"
 )
 
 // maxMissesListed is the maximum number of runs that are named for one threshold.
@@ -56,14 +54,14 @@ func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text st
 			runs += ", at worst"
 		}
 		if check.Met != nil {
-			runs += ": " + judgedValue(t, check.Met[0]).String()
+			runs += ": " + judgedValue(t, check.Met[0], anySetting).String()
 		}
 		return w.Wrap("met     " + t.String() + " in " + runs), gate.Met
 	}
 	text = w.Wrap(heading + t.String() + " in " + units.Count(uint64(len(misses)+absent)) + " of " + runs)
 	line := func(s string) { text += "  " + prose.Wrap(s, w.Width-2, "    ") + "\n" }
 	for _, m := range misses[:min(len(misses), maxMissesListed)] {
-		line(w.Name(m.Run) + ": " + judgedValue(t, m).String())
+		line(w.Name(m.Run) + ": " + judgedValue(t, m, anySetting).String())
 	}
 	if more := len(misses) - maxMissesListed; more > 0 {
 		line("and " + units.Count(uint64(more)) + " more" + map[gate.Verdict]string{gate.Missed: ", closer to the threshold"}[verdict])
@@ -81,15 +79,15 @@ type RunVerdict struct {
 	Values message.Message
 }
 
-// JudgeRuns is like CheckThresholds, but returns a verdict for each run.
-func JudgeRuns(thresholds metric.Conjunction, results []*result.Result) []RunVerdict {
+// JudgeRuns is like CheckThresholds, but returns a verdict for each run. Its advice names only the settings that the user may change.
+func JudgeRuns(thresholds metric.Conjunction, results []*result.Result, mayChange func(setting string) bool) []RunVerdict {
 	results = result.WithLosses(result.Printable(results))
 	verdicts := make([]RunVerdict, len(results))
 	for _, t := range thresholds {
 		check := regress.CheckThreshold(t, results)
 		for i, r := range results {
 			j, v := check.Of(r), &verdicts[i]
-			value := message.Sprintf("%s: %v", t.Metric.Title(), judgedValue(t, j))
+			value := message.Sprintf("%s: %v", t.Metric.Title(), judgedValue(t, j, mayChange))
 			if j.Verdict > v.Verdict || v.Values == nil {
 				*v = RunVerdict{j.Verdict, value}
 			} else if j.Verdict == v.Verdict {
@@ -98,59 +96,4 @@ func JudgeRuns(thresholds metric.Conjunction, results []*result.Result) []RunVer
 		}
 	}
 	return verdicts
-}
-
-// judgedValue formats the value that a threshold has judged, with the reason for a verdict that the value does not explain.
-func judgedValue(t metric.Comparison, j regress.Judgement) message.Message {
-	if o := j.Run.Outcome(); o != 0 && j.Verdict != gate.Met && slices.Contains([]string{"unsteady", "unstable", "overloaded", "collapsed"}, t.Metric.Name) {
-		return message.Text("the outcome is " + o.Kind())
-	}
-	if !j.Defined && j.Finding != "" {
-		return message.Text("no value: " + finding.Mark(j.Finding))
-	}
-	if !j.Defined {
-		return message.Text(t.Metric.FormatUndefined())
-	}
-	text := formatBeside(t, j)
-	switch {
-	case j.Finding == finding.OneSeed:
-		return message.Sprintf("%s, but that can double by chance; %v", text, note.Changes{}.Set("seed", "1..5").Advise("use"))
-	case j.Finding != "" && j.Bias == 0:
-		text += ", but that is not valid: " + finding.Mark(j.Finding)
-	case j.Verdict == gate.Inconclusive:
-		return message.Sprintf("%s, but a longer run may give more; %v", text, longerRun(j.Run))
-	case j.Bias.Has(gate.EndedTooSoon):
-		text += ", but that leaves out unfinished requests which are already too old (oldest: " + units.Time(j.Run.OldestNS) + ")"
-	case j.Bias != 0:
-		text += ", but that is too low: " + runtext.Biased(t.Metric, j.Run, j.Bias)
-	}
-	return message.Text(text)
-}
-
-// formatBeside formats a value that stands beside its bound. It adds the exact value if rounding makes the two look equal, and
-// names the class whose value it is.
-func formatBeside(t metric.Comparison, j regress.Judgement) string {
-	text := t.Metric.Format(j.Value)
-	if j.Value != t.Bound && text == t.Metric.Format(t.Bound) {
-		exact := units.Exact(j.Value)
-		if t.Metric.Unit == metric.Time {
-			exact += " ns"
-		}
-		text += " (" + exact + ")"
-	}
-	if worst := runset.WorstClassIn(t.Metric, []*result.Result{j.Run}); worst != "" {
-		text += " of class " + worst
-	}
-	return text
-}
-
-// longerRun says how to get a run that can decide a threshold.
-func longerRun(r *result.Result) message.Message {
-	if remedy := steady.Of(r).Remedy; remedy != nil {
-		return remedy.Advise("use")
-	}
-	if r.Phases != nil {
-		return message.Text("lengthen the last phase")
-	}
-	return message.Text("run for longer")
 }

@@ -39,7 +39,7 @@ func (c Changes) Message() message.Message {
 	if omitted == nil {
 		return message.Join(set, " ")
 	}
-	return message.Sprintf("%v without %v", message.Join(set, " "), message.Join(omitted, " and "))
+	return message.Join(append(set, message.Sprintf("without %v", message.Join(omitted, " and "))), " ")
 }
 
 // String returns the flags that make the changes.

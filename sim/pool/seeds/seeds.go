@@ -42,8 +42,7 @@ func Possible(first []spec.Run) []spec.Run {
 			last = outageSeeds
 		}
 		for seed := rng.Seed(len(row) + 1); seed <= last; seed++ {
-			all = append(all, row[0].Clone())
-			all[len(all)-1].Seed = seed
+			all = append(all, spec.OnSeed(&row[0], seed))
 		}
 	}
 	return all

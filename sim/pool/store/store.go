@@ -90,27 +90,34 @@ func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) 
 }
 
 // adopt gives the stored results the requests of the runs that reuse them. An earlier command may have left a setting at
-// its default that this one gives, or the reverse. If this command's experiment replaces that of the directory, adopt also
-// updates the files, so that a report of the directory agrees with the command.
+// its default that this one gives, or the reverse.
 func (s *Sweep) adopt(runs []spec.Run, results []*result.Result, build string) error {
-	var changed []int
+	stored := slices.Clone(results)
 	for i, r := range results {
 		if r != nil && !slices.Equal(r.Settings().Given, runs[i].Given()) {
 			results[i] = r.AskedFor(spec.RequestOf(&runs[i]))
-			changed = append(changed, i)
 		}
 	}
-	if changed == nil || s.Runs == nil || s.Variants {
+	return s.Update(runs, stored, results, build)
+}
+
+// Update replaces the stored result of each run by the new one, where that is another. It does so only if this command's
+// experiment replaces that of the directory, so that a report of the directory agrees with the command.
+func (s *Sweep) Update(runs []spec.Run, stored, results []*result.Result, build string) error {
+	if slices.Equal(stored, results) || s.Runs == nil || s.Variants {
 		return nil
 	}
 	if _, foreign, err := SplitRuns(s.Dir, s.Runs); err != nil || foreign != nil {
 		return err
 	}
-	if err := s.plan(); err != nil {
+	if err := s.replan(); err != nil {
 		return err
 	}
-	for _, i := range changed {
-		if err := Save(s.Path(&runs[i]), build, atomicfile.OwnPart, results[i]); err != nil {
+	for i, r := range results {
+		if r == stored[i] {
+			continue
+		}
+		if err := Save(s.Path(&runs[i]), build, atomicfile.OwnPart, r); err != nil {
 			return err
 		}
 	}
@@ -246,19 +253,23 @@ func (s *Sweep) plan() error {
 	if s.Runs == nil || s.Variants { // what is carried out is not what the spec says
 		return nil
 	}
-	d := outdir.Open(s.Dir, s.Log)
-	defer d.Close()
-	name, text := filepath.Join(s.Dir, SpecFile), s.Spec.YAML()
-	if old, err := ReadText(name); err == nil && string(old) == text {
+	if old, err := ReadText(filepath.Join(s.Dir, SpecFile)); err == nil && string(old) == s.Spec.YAML() {
 		return nil
 	}
+	return s.replan()
+}
+
+// replan writes the spec, and removes the checksums, because the runs of the directory are about to change.
+func (s *Sweep) replan() error {
+	d := outdir.Open(s.Dir, s.Log)
+	defer d.Close()
 	if err := s.checkClosed(); err != nil {
 		return err
 	}
 	if err := removeChecksums(d, SumsFile, nil); err != nil {
 		return exit.Badf("out: %w", err)
 	}
-	if err := d.Write(map[string]string{SpecFile: text}); err != nil {
+	if err := d.Write(map[string]string{SpecFile: s.Spec.YAML()}); err != nil {
 		return exit.Badf("out: %w", err)
 	}
 	return nil

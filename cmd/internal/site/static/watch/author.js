@@ -49,9 +49,10 @@ export class ExerciseDialog {
 		this.#handlers = handlers
 	}
 
-	/** The kinds of goals. If the link's goal is of none, it is the last one, and has no target value. */
+	/** The kinds of goals, which apply to the phase in view. If the link's goal is of none, it is the last one, and has no target value. */
 	get #goals() {
-		const {goals} = this.#start, text = this.#link?.get('goal')
+		const text = this.#link?.get('goal'), phase = this.#link?.get('during')
+		const goals = this.#start.goals.map(kind => phase ? {...kind, label: `${kind.label} in phase ${phase}`, prefix: `phase:${phase}.${kind.prefix}`} : kind)
 		return text && goals.every(kind => targetIn(text, kind) === '') ? [...goals, {label: text, prefix: '', suffix: ''}] : goals
 	}
 

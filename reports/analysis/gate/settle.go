@@ -1,0 +1,234 @@
+package gate
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"interleave/internal/base/units"
+	"interleave/internal/kernel/rng"
+	"interleave/reports/analysis/metric"
+	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/settings"
+	"interleave/reports/finding"
+	"interleave/reports/result"
+	"interleave/reports/result/note"
+	"interleave/txnproto/engine/wire"
+)
+
+// These constants size the follow-up runs of one bound on one run. Their cost is counted in simulated messages, which
+// is deterministic, and roughly proportional to CPU time.
+const (
+	lengthFactor  = 3  // each longer run is so many times as long as the previous one
+	clientsFactor = 16 // so many times the clients of a run are ample
+
+	// The budget is the lower of these two, except that it always allows one longer run.
+	budgetFactor   = 40 // times the cost of the run itself
+	budgetMessages = 5_000_000
+)
+
+// seedCounts are the numbers of seeds whose mean is tested.
+var seedCounts = []int{1, 3, 5, 8, 12, 18, 27}
+
+// Judgement is the verdict on a bound for one run, and the evidence for it.
+//
+// A run is only one sample of its configuration. Where the user left its seed, length or clients to us, and other choices
+// could give another verdict, [Settle] asks for follow-up runs, in a series of trials. A trial with more clients or a longer run
+// replaces the previous evidence, and one with more seeds adds to it. The series ends when the verdict is clear, or the budget is spent.
+// It depends only on the bound and the results, so it is the same whatever other follow-up runs the result has.
+type Judgement struct {
+	Verdict Verdict
+	// Reason is set if the verdict does not follow from the value.
+	Reason
+	Trial
+	// Runs are those of the Trial, and Decisive is the one with the worst verdict.
+	Runs     []*result.Result
+	Decisive *result.Result
+	// Value is the mean over Runs if IsMean is set, and otherwise the value of Decisive, which decides alone.
+	Value   float64
+	IsMean  bool
+	Defined bool
+	// Noisy is set if the verdict is inconclusive because the true value may lie anywhere from Low to High.
+	Noisy     bool
+	Low, High float64
+	// OverBudget is set if the verdict is inconclusive because the next trial would cost too much.
+	OverBudget bool
+	// Wanted has the follow-up runs that are needed next, if they are missing. The verdict is then inconclusive.
+	Wanted []note.Changes
+}
+
+// Trial says how the runs of a judgement differ from the run that is judged. The zero value stands for that run alone.
+type Trial struct {
+	Clients    int           // 0 if they are unchanged
+	Duration   time.Duration // 0 if the length is unchanged
+	AddedSeeds int
+}
+
+// changes returns the changes of each run of the trial. Its seeds follow that of the run that is judged.
+func (t Trial) changes(seed rng.Seed) []note.Changes {
+	var common note.Changes
+	if t.Clients > 0 {
+		common = common.Set("clients", strconv.Itoa(t.Clients)).Set("add-clients", "false")
+	}
+	if t.Duration > 0 {
+		common = common.Set("duration", units.Duration(t.Duration))
+	}
+	all := []note.Changes{common}
+	for i := range uint64(t.AddedSeeds) {
+		all = append(all, common.Set("seed", strconv.FormatUint(uint64(seed)+1+i, 10)))
+	}
+	return all
+}
+
+// Settle tests a run against a bound, with the help of its follow-up runs.
+func Settle(c metric.Comparison, r *result.Result) Judgement {
+	own := cost(r)
+	budget := max(min(budgetFactor*own, budgetMessages), lengthFactor*own)
+	var spent uint64
+	var shorter *Judgement // the last one whose runs were shorter than those of j
+	j := judgeTrial(c, r, Trial{}, []*result.Result{r}, nil)
+	for {
+		next, estimate := j.nextTrial(c, r)
+		if estimate == 0 && !j.Noisy {
+			return j
+		}
+		if estimate == 0 || spent+estimate > budget {
+			j.Verdict, j.OverBudget = Inconclusive, true
+			return j
+		}
+		var runs []*result.Result
+		for _, changes := range next.changes(r.Settings().Seed) {
+			switch run := r.FollowUp(changes); {
+			case run == nil:
+				j.Verdict, j.Wanted = Inconclusive, append(j.Wanted, changes)
+			case slices.Contains(j.Runs, run):
+				runs = append(runs, run)
+			default:
+				runs, spent = append(runs, run), spent+cost(run)
+			}
+		}
+		if j.Wanted != nil {
+			return j
+		}
+		if next.Duration != j.Duration {
+			shorter = new(j)
+		}
+		j = judgeTrial(c, r, next, runs, shorter)
+	}
+}
+
+func cost(runs ...*result.Result) (messages uint64) {
+	for _, r := range runs {
+		messages += max(r.Resources.MessageCount, 1)
+	}
+	return messages
+}
+
+// judgeTrial judges the runs of a trial for r. shorter is the judgement of shorter runs, or nil.
+func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.Result, shorter *Judgement) Judgement {
+	j := Judgement{Trial: t, Runs: runs}
+	// A run whose value is undefined or invalid spoils the mean. So does one with an event that the bound forbids.
+	for _, run := range runs {
+		value, defined := c.Metric.Of(run)
+		verdict, why := Judge(c, run)
+		if run != r && run.Verdict.Failed() { // The table does not show this failure, so the verdict must.
+			verdict, why = Missed, Reason{Finding: finding.Failed}
+		}
+		if verdict == Inconclusive && why.Finding == "" && !why.LastingBias() && shorter != nil && value <= failMargin*shorter.Value {
+			verdict, why = Met, Reason{} // The value seemed to grow with the length of the run, but has not.
+		}
+		decides := !defined || !why.Valid() || verdict == Missed && (forbidsAny(c) || Against(c, run).LastingBias())
+		if decides && (j.Decisive == nil || verdict > j.Verdict) {
+			j.Verdict, j.Reason, j.Decisive, j.Value, j.Defined = verdict, why, run, value, defined
+		}
+	}
+	if j.Decisive != nil {
+		return j
+	}
+	j.Decisive, j.IsMean = runs[0], len(runs) > 1
+	j.Value, j.Defined = metric.Mean(c.Metric, runs)
+	if !c.Holds(j.Value) {
+		j.Verdict = Missed
+	}
+	// What the user gave is the experiment, so its value is exact if nothing that could change it is left to us.
+	if mayFollowUp(c, r) && (choosesSeed(r) || choosesLength(r) && lengthReducesNoise(c.Metric, r)) {
+		j.Low, j.High = plausibleRange(c.Metric, runs, shorter)
+		j.Noisy = !isClear(c, j)
+	}
+	return j
+}
+
+// nextTrial returns the trial that may settle a doubt, and an estimate of its cost. That is 0 if there is no doubt, or no such trial.
+func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, estimate uint64) {
+	next, s := j.Trial, j.Decisive.Settings()
+	if !mayFollowUp(c, r) {
+		return next, 0
+	}
+	longer := (lengthFactor * time.Duration(j.Decisive.WarmupNS+j.Decisive.WindowNS)).Round(time.Millisecond)
+	// A run that ended before its duration, as a finite workload does, would do so again.
+	mayLengthen := choosesLength(r) && !c.Metric.Total && longer > 2*j.Duration && longer < s.MaxVirtualTime/2
+	// The clients that a run chooses suffice for its length, but so few may also have acted as admission control.
+	withAmpleClients := next
+	if j.Clients == 0 && choosesClients(s) {
+		withAmpleClients.Clients = min(clientsFactor*s.Clients, s.MaxOpen)
+	}
+	switch {
+	case mayLengthen && (j.endedTooSoon(c) || j.Noisy && lengthReducesNoise(c.Metric, r)):
+		withAmpleClients.Duration = longer
+		return withAmpleClients, lengthFactor * cost(j.Runs...)
+	case j.Verdict != Missed && withAmpleClients != next && waitsForClients(j.Decisive, c.Metric.Class):
+		return withAmpleClients, cost(j.Runs...)
+	}
+	at := slices.Index(seedCounts, len(j.Runs))
+	if !j.Noisy || !choosesSeed(r) || at == len(seedCounts)-1 {
+		return next, 0
+	}
+	next.AddedSeeds = seedCounts[at+1] - 1
+	return next, uint64(next.AddedSeeds-j.AddedSeeds) * cost(j.Runs[0])
+}
+
+// endedTooSoon reports whether the value is invalid or undefined for a reason that a longer run may remove.
+func (j *Judgement) endedTooSoon(c metric.Comparison) bool {
+	isShort := j.Decisive.Outcome().Has(EndedTooSoon)
+	if !j.Defined && j.Valid() { // A class may have had too few requests for the metric.
+		return isShort || c.Metric.PerClass && j.Decisive.Committed > 0 && j.Duration == 0
+	}
+	return j.Verdict == Inconclusive && (isShort || j.Bias != 0 || j.NeedsLongerRuns())
+}
+
+// mayFollowUp is false for a run that cannot be simulated again, that has failed anyway, or whose metric only describes it.
+func mayFollowUp(c metric.Comparison, r *result.Result) bool {
+	return r.Measured == nil && !r.Verdict.Failed() && c.Metric.Better != metric.Neither
+}
+
+// lengthReducesNoise is false where a longer run would dilute the effect of a fault, or raise a total or a maximum.
+func lengthReducesNoise(m metric.Metric, r *result.Result) bool { return isAverage(m) && !r.Faulted() }
+
+func choosesSeed(r *result.Result) bool { return !r.Settings().WasGiven("seed") }
+
+// choosesLength reports whether the length of a run is a default or a minimum.
+func choosesLength(r *result.Result) bool {
+	s := r.Settings()
+	if s.ExtendsRequests() {
+		return true
+	}
+	// The stopping rule does not extend a run with faults, although its length may be the default.
+	_, isFinite := r.Measure(metric.All, metric.Makespan)
+	return r.Faulted() && r.Phases == nil && !isFinite && !slices.ContainsFunc(LengthSettings, s.WasGiven)
+}
+
+// LengthSettings are those by which a user fixes the length of a run.
+var LengthSettings = []string{"requests", "duration", "precision", "per-client", "extend"}
+
+// choosesClients reports whether the concurrency of an open loop is limited by a number of clients that the user did not give.
+func choosesClients(s *settings.Values) bool {
+	return s.Rate > 0 && s.AddClients && s.Clients < s.MaxOpen && (s.MPL == 0 || s.MPL > s.Clients)
+}
+
+// waitsForClients reports whether all requests, or those of a class, noticeably queued for a client.
+func waitsForClients(r *result.Result, class string) bool {
+	return slices.ContainsFunc([]string{metric.All, class}, func(class string) bool {
+		k := r.MeasuredClass(class)
+		return k != nil && k.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait
+	})
+}
