@@ -44,7 +44,7 @@ func TestCardGivesTheReasonOfItsVerdict(t *testing.T) {
 	for _, c := range []struct{ settings, goal, want string }{
 		{"&keys=50", "abort_ratio=" + rounded, `^Goal not met abort rate: ` + rounded + ` \(0\.\d+\)$`},
 		{"&keys=50&max-attempts=2", "p99<10s", `^Goal not met p99 latency: .*, but that is too low: .* of the requests failed$`},
-		{"&keys=50&rate=150&clients=2", "p99<10s", `^Inconclusive p99 latency: .*, but a longer run may give more; `},
+		{"&keys=50&rate=150&clients=2", "p99<10s", `^Inconclusive p99 latency: .*, but a longer run may give more$`},
 	} {
 		if _, card := judgeEverywhere(t, base+c.settings, c.goal); !regexp.MustCompile(c.want).MatchString(oneLine(card.Text + " " + card.Values)) {
 			t.Errorf("%+v: got %+v", c, card)

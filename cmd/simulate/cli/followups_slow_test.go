@@ -22,8 +22,6 @@ func TestVerdictsHoldInOtherRuns(t *testing.T) {
 		{crash + "--clients 8 --duration 4s --seed 1", "max<1.2s", exitOK, "met max"},
 		// A request of that class takes 357 ms.
 		{uniformKeys + "--protocol 2pl --classes short:1000000:ops=2;long:1:ops=2000", "max<50ms", exitInconclusive, "class long never ran"},
-		// A longer run draws a request of a class that is less rare.
-		{uniformKeys + "--protocol 2pl --classes short:30000:ops=1;long:1:ops=500", "max<50ms", exitFailed, "run for"},
 	} {
 		wantOutput(t, c.line+" --require "+c.bound, c.code, c.words)
 	}
