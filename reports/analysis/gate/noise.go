@@ -14,24 +14,27 @@ import (
 // This file says whether chance could explain a verdict. Its ranges for a single run are coarse and wide on purpose: they
 // decide only whether follow-up runs are made.
 
-const (
-	// A value near its bound would need any number of runs. It therefore decides once the true value is known not to lie on the other
-	// side by more than these factors. A wrong pass is the worse error.
-	passMargin, failMargin = 1.1, 1.25
+// margins are the factors by which the true value may lie on the other side of a bound that is met or missed. Without them, a value
+// near its bound would need any number of runs. A wrong pass is the worse error.
+type margins struct{ met, missed float64 }
 
+// The usualMargins end the follow-up runs, and the lastMargins still give a verdict once their budget is spent.
+var usualMargins, lastMargins = margins{1.1, 1.25}, margins{1.2, 1.5}
+
+const (
 	// Without a confidence interval, as after an election, another run may differ by these factors.
 	unknownRateFactor, unknownFactor = 2, 3
 	// intervalFactor widens a run's 95% confidence interval, which is often too narrow if the run is short.
 	intervalFactor = 1.5
 	// deviations is the number of standard deviations by which a count of events may be off. It allows for events that come in bursts.
-	deviations = 5
+	deviations = 4
 )
 
 // isClear reports whether the verdict of the value holds throughout its plausible range.
-func isClear(c metric.Comparison, j Judgement) bool {
-	margin := passMargin
+func isClear(c metric.Comparison, j Judgement, allowed margins) bool {
+	margin := allowed.met
 	if j.Verdict == Missed {
-		margin = failMargin
+		margin = allowed.missed
 	}
 	switch {
 	case forbidsAny(c): // No run can prove that an event never happens, but a fault deserves several tries.
@@ -103,7 +106,7 @@ func rangeOfRun(m metric.Metric, r *result.Result, shorter *Judgement) (low, hig
 	low, high = value/factor, value*factor
 	// The rarer the events that a value counts, the less precise it is.
 	if unit := valueOfOneEvent(m, r); unit > 0 {
-		fewest, most := rangeOfCount(value / unit)
+		fewest, most := rangeOfCount(value/unit, 0)
 		low, high = min(low, fewest*unit), max(high, most*unit)
 	}
 	return low, high
@@ -114,7 +117,10 @@ func rangeOfRun(m metric.Metric, r *result.Result, shorter *Judgement) (low, hig
 func noiseFactor(m metric.Metric, r *result.Result) float64 {
 	throughput, latency := r.Confidence.Throughput, r.Confidence.LatencyNS
 	commits := float64(r.MeasuredClass(m.Class).Committed)
-	_, most := rangeOfCount(commits)
+	_, most := rangeOfCount(commits, 0)
+	if _, isPercentile := metric.ParsePercentile(m.Name); isPercentile { // rangeOfPercentile allows for the number of requests.
+		most = commits
+	}
 	switch {
 	case m.Unit == metric.Rate && !r.HasInterval():
 		return unknownRateFactor
@@ -150,10 +156,11 @@ func valueOfOneEvent(m metric.Metric, r *result.Result) float64 {
 	return stats.Ratio(1, requests)
 }
 
-// rangeOfCount returns the range of the expected number of events, given that n occurred. The square root of a Poisson count has a
-// standard deviation of about one half.
-func rangeOfCount(n float64) (fewest, most float64) {
-	below, above := max(math.Sqrt(n)-deviations/2.0, 0), math.Sqrt(n)+deviations/2.0
+// rangeOfCount returns the range of the expected number of events, given that n occurred in trials that each have one with the given
+// probability. The square root of such a count has a standard deviation of about one half if the events are rare.
+func rangeOfCount(n, probability float64) (fewest, most float64) {
+	half := deviations * math.Sqrt(1-probability) / 2
+	below, above := max(math.Sqrt(n)-half, 0), math.Sqrt(n)+half
 	return below * below, above * above
 }
 
@@ -168,7 +175,8 @@ func rangeOfPercentile(p float64, class string, runs []*result.Result) (low, hig
 	if n == 0 { // The results of early releases have no histograms.
 		return math.Inf(1), 0
 	}
-	fewest, most := rangeOfCount(n * (100 - p) / 100)
+	tail := (100 - p) / 100
+	fewest, most := rangeOfCount(n*tail, tail)
 	low, high = float64(all.At(100*max(1-most/n, 0))), float64(all.At(100*(1-fewest/n)))
 	if fewest < 1 { // It may exceed the slowest request.
 		high *= unknownFactor

@@ -93,7 +93,11 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 			return j
 		}
 		if estimate == 0 || spent+estimate > budget {
-			j.Verdict, j.OverBudget = Inconclusive, true
+			if j.Noisy && isClear(c, j, lastMargins) && !j.wantsClients(c) {
+				j.Noisy = false
+			} else {
+				j.Verdict, j.OverBudget = Inconclusive, true
+			}
 			return j
 		}
 		var runs []*result.Result
@@ -117,15 +121,24 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 	}
 }
 
+// cost counts the messages of runs, weighted by the CPU time that they take.
 func cost(runs ...*result.Result) (messages uint64) {
+	const ofRaftLibrary, ofOtherProcess = 2, 10
 	for _, r := range runs {
-		messages += max(r.Resources.MessageCount, 1)
+		n := max(r.Resources.MessageCount, 1)
+		if r.ProtocolFile != nil {
+			n *= ofOtherProcess
+		} else if r.HadFailures() {
+			n *= ofRaftLibrary
+		}
+		messages += n
 	}
 	return messages
 }
 
 // judgeTrial judges the runs of a trial for r. shorter is the judgement of shorter runs, or nil.
 func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.Result, shorter *Judgement) Judgement {
+	const slightGrowth = 1.25
 	j := Judgement{Trial: t, Runs: runs}
 	// A run whose value is undefined or invalid spoils the mean. So does one with an event that the bound forbids.
 	for _, run := range runs {
@@ -134,7 +147,7 @@ func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.R
 		if run != r && run.Verdict.Failed() { // The table does not show this failure, so the verdict must.
 			verdict, why = Missed, Reason{Finding: finding.Failed}
 		}
-		if verdict == Inconclusive && why.Finding == "" && !why.LastingBias() && shorter != nil && value <= failMargin*shorter.Value {
+		if verdict == Inconclusive && why.Finding == "" && !why.LastingBias() && shorter != nil && value <= slightGrowth*shorter.Value {
 			verdict, why = Met, Reason{} // The value seemed to grow with the length of the run, but has not.
 		}
 		decides := !defined || !why.Valid() || verdict == Missed && (forbidsAny(c) || Against(c, run).LastingBias())
@@ -153,7 +166,7 @@ func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.R
 	// What the user gave is the experiment, so its value is exact if nothing that could change it is left to us.
 	if mayFollowUp(c, r) && (choosesSeed(r) || choosesLength(r) && lengthReducesNoise(c.Metric, r)) {
 		j.Low, j.High = plausibleRange(c.Metric, runs, shorter)
-		j.Noisy = !isClear(c, j)
+		j.Noisy = !isClear(c, j, usualMargins)
 	}
 	return j
 }
@@ -167,8 +180,7 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 	longer := (lengthFactor * time.Duration(j.Decisive.WarmupNS+j.Decisive.WindowNS)).Round(time.Millisecond)
 	// A run that ended before its duration, as a finite workload does, would do so again.
 	mayLengthen := choosesLength(r) && !c.Metric.Total && longer > 2*j.Duration && longer < s.MaxVirtualTime/2
-	// The clients that a run chooses suffice for its length, but so few may also have acted as admission control.
-	withAmpleClients := next
+	withAmpleClients := next // Otherwise, a longer run would search for its clients again.
 	if j.Clients == 0 && choosesClients(s) {
 		withAmpleClients.Clients = min(clientsFactor*s.Clients, s.MaxOpen)
 	}
@@ -176,7 +188,7 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 	case mayLengthen && (j.endedTooSoon(c) || j.Noisy && lengthReducesNoise(c.Metric, r)):
 		withAmpleClients.Duration = longer
 		return withAmpleClients, lengthFactor * cost(j.Runs...)
-	case j.Verdict != Missed && withAmpleClients != next && waitsForClients(j.Decisive, c.Metric.Class):
+	case j.wantsClients(c):
 		return withAmpleClients, cost(j.Runs...)
 	}
 	at := slices.Index(seedCounts, len(j.Runs))
@@ -225,10 +237,11 @@ func choosesClients(s *settings.Values) bool {
 	return s.Rate > 0 && s.AddClients && s.Clients < s.MaxOpen && (s.MPL == 0 || s.MPL > s.Clients)
 }
 
-// waitsForClients reports whether all requests, or those of a class, noticeably queued for a client.
-func waitsForClients(r *result.Result, class string) bool {
-	return slices.ContainsFunc([]string{metric.All, class}, func(class string) bool {
-		k := r.MeasuredClass(class)
+// wantsClients reports whether a bound may be met only because the clients that the run chose acted as admission control.
+func (j *Judgement) wantsClients(c metric.Comparison) bool {
+	waits := func(class string) bool {
+		k := j.Decisive.MeasuredClass(class)
 		return k != nil && k.Breakdown.Share(wire.PartAdmission) >= runset.NoticeableWait
-	})
+	}
+	return j.Verdict != Missed && j.Clients == 0 && choosesClients(j.Decisive.Settings()) && (waits(metric.All) || waits(c.Metric.Class))
 }

@@ -82,6 +82,7 @@ func TestSettle(t *testing.T) {
 			}
 		}
 	}
+	scattered := func(s sample, r *result.Result) { takes(r, 100*ms+int64(s.seed%2)*1800*ms) }
 	// The half-width is 30% in the first run, and shrinks in longer ones.
 	noisy := func(s sample, r *result.Result) {
 		r.Throughput = 1000
@@ -119,7 +120,8 @@ func TestSettle(t *testing.T) {
 				r.Verdict = result.VerdictIsolation
 			}
 		}, Missed, "--seed 3"},
-		{"never clear", "max<1s", "", "", func(s sample, r *result.Result) { takes(r, 100*ms+int64(s.seed%2)*1800*ms) }, Inconclusive, "--seed 27"},
+		{"clear enough in the end", "max<1200ms", "", "", scattered, Met, "--seed 27"},
+		{"never clear", "max<1050ms", "", "", scattered, Inconclusive, "--seed 27"},
 
 		{"clear", "throughput>500", automatic, "", noisy, Met, ""},
 		{"clearly missed", "throughput>2000", automatic, "", noisy, Missed, ""},
