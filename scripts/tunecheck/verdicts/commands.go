@@ -4,6 +4,7 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/shell"
@@ -119,9 +120,9 @@ func (t *trial) drawAndRun() error {
 // of clients to the program.
 func (t *trial) openLoop(d drawer, closed command) error {
 	share := d.between(0.3, 1.3)
-	// Most closed loops are far from saturating the system. Only a crowded one gives a rate near or above its capacity.
+	// Most closed loops are far from saturating the system. Only one with ample clients gives a rate near or above its capacity.
 	if !t.command.isTransient() && d.chance(0.4) {
-		closed = closed.with("clients", "256")
+		closed = closed.with("clients", strconv.Itoa(ampleClients))
 		share = d.between(0.8, 1.3)
 	}
 	runs, err := t.measure(closed.and("--replication quorum --warmup 1s --requests 1000"))

@@ -70,25 +70,26 @@ func (t truths) of(name string) truth {
 	if dependsOnQueue && t.grows() {
 		return truth{mean: math.Inf(1)}
 	}
-	if t.keepsLength || metric == "max" {
-		return estimate(t.same, name)
-	}
+	ownLength := t.keepsLength || metric == "max"
 	runs := t.longer
-	if len(runs) < 2 { // The command's own runs are so long that the budget covered no others.
+	if ownLength || len(t.longer) < 2 { // The budget may have covered no longer runs.
 		runs = t.same
 	}
 	result := estimate(runs, name)
-	if !dependsOnQueue {
-		return result
-	}
-	// Near capacity, a queue can still be growing at the end of the longer runs.
-	rose := estimate(t.longer, "mean").mean > 1.5*estimate(t.same, "mean").mean
-	unsettled := t.open && (rose || len(t.longer) == 0 && estimate(t.same, "unfinished").mean > queueing)
 	// A percentile is biased downwards if hardly any request of a run is slower.
 	percentile, err := strconv.ParseFloat(strings.TrimPrefix(metric, "p"), 64)
-	sparse := err == nil && estimate(runs, class+"committed").mean*(1-percentile/100) < 2
-	result.atLeast = result.atLeast || unsettled || sparse
+	sparse := err == nil && !ownLength && estimate(runs, class+"committed").mean*(1-percentile/100) < 2
+	mayRise := (dependsOnQueue || metric == "starved") && t.isUnsettled()
+	result.atLeast = result.atLeast || sparse || mayRise
 	return result
+}
+
+// isUnsettled reports whether the runs leave it open if a queue would go on growing, as they can near capacity.
+func (t truths) isUnsettled() bool {
+	if len(t.longer) == 0 {
+		return t.open && estimate(t.same, "unfinished").mean > queueing
+	}
+	return t.open && estimate(t.longer, "mean").mean > 1.5*estimate(t.same, "mean").mean
 }
 
 // estimate returns the mean of a metric over runs. If some lack the metric, the mean is only a lower bound, because they

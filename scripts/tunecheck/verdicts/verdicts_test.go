@@ -118,6 +118,7 @@ func TestTruthComesFromTheRightRuns(t *testing.T) {
 		{truths{same: steady.same, longer: runs(16, 300), open: true}, "p99", truth{16, 1, true}},
 		{truths{same: steady.same, open: true}, "p99", truth{10, 1, true}},
 		{truths{same: runs(10, 5), open: true}, "p99", truth{10, 1, false}},
+		{truths{same: steady.same, open: true}, "max", truth{10, 1, true}},
 		{growing, "max", truth{mean: math.Inf(1)}},
 		{growing, "committed", truth{mean: 1000}},
 	} {
