@@ -1,11 +1,14 @@
 package regress
 
 import (
+	"maps"
+	"math"
 	"slices"
 
 	"interleave/reports/analysis/caveat"
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/stats"
 	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
@@ -51,27 +54,39 @@ func losesLevel(p pair) bool {
 	return !is.Implies(was)
 }
 
-// newAnomalies returns the kinds of anomalies that only the new runs have. If the old runs show that they have no
-// isolation at all, it is chance which kinds occur.
-func newAnomalies(old, new []*result.Result) []string {
-	known := anomaliesOf(old)
+// newAnomalies returns the kinds of anomalies that only the new runs have, unless they are so rare that the old runs may lack
+// them by chance. If the old runs show that they have no isolation at all, it is also chance which kinds occur.
+func newAnomalies(old, new []*result.Result) (names []string) {
+	const alpha = 0.001 // It is small because several cycles can have one cause.
+	known, before := anomaliesOf(old)
 	if old[0].Isolation.Found == result.Unchecked || old[0].UpperBound() && len(known) > 0 {
 		return nil
 	}
-	return slices.DeleteFunc(anomaliesOf(new), func(name string) bool { return slices.Contains(known, name) })
-}
-
-func anomaliesOf(runs []*result.Result) (names []string) {
-	for _, r := range runs {
-		for _, a := range r.Isolation.Anomalies {
-			names = append(names, a.Name)
-		}
-		if r.FollowerReads != nil && r.FollowerReads.Stale > 0 {
-			names = append(names, string(result.VerdictStaleRead))
+	found, after := anomaliesOf(new)
+	for _, name := range slices.Sorted(maps.Keys(found)) {
+		// If both sides have the same rate, this is the probability that every case is among the new transactions.
+		byChance := math.Pow(stats.Ratio(after, before+after), float64(found[name]))
+		isNewPath := name == string(result.VerdictStaleRead) && old[0].FollowerReads == nil
+		if known[name] == 0 && (byChance < alpha || isNewPath || name == result.BrokenInvariant) {
+			names = append(names, name)
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return names
+}
+
+// anomaliesOf counts the anomalies of each kind, and the transactions that were checked.
+func anomaliesOf(runs []*result.Result) (counts map[string]uint64, transactions uint64) {
+	counts = map[string]uint64{}
+	for _, r := range runs {
+		transactions += r.Isolation.Transactions
+		for _, a := range r.Isolation.Anomalies {
+			counts[a.Name] += max(a.Count, 1)
+		}
+		if r.FollowerReads != nil && r.FollowerReads.Stale > 0 {
+			counts[string(result.VerdictStaleRead)] += r.FollowerReads.Stale
+		}
+	}
+	return counts, transactions
 }
 
 // withhold records the configurations that have no finding, but whose new runs cannot show that nothing has regressed.
