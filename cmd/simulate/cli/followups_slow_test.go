@@ -20,6 +20,11 @@ func TestVerdictsHoldInOtherRuns(t *testing.T) {
 		// Only the first of five seeds meets it.
 		{crash + "--clients 8 --duration 4s", "max<1.2s", exitFailed, "follow-up: mean of"},
 		{crash + "--clients 8 --duration 4s --seed 1", "max<1.2s", exitOK, "met max"},
+		// The first run has too few requests for the percentile, and no deadlock. A run of 20 s has 17.
+		{uniformKeys + "--protocol 2pl --ops 4", "p99.99<1s", exitOK, "follow-up: run for"},
+		{uniformKeys + "--protocol 2pl --ops 4 --keys 600", "deadlocks=0", exitFailed, "follow-up: run for"},
+		// The first run has 3,890/s, and one of 80,000 requests 4,075/s.
+		{"run --replication quorum --protocol 2pl --ops 2 --theta 0.9", "throughput>3900", exitOK, "follow-up: run for"},
 		// A request of that class takes 357 ms.
 		{uniformKeys + "--protocol 2pl --classes short:1000000:ops=2;long:1:ops=2000", "max<50ms", exitInconclusive, "class long never ran"},
 	} {

@@ -19,7 +19,7 @@ import (
 type margins struct{ met, missed float64 }
 
 // The usualMargins end the follow-up runs, and the lastMargins still give a verdict once their budget is spent.
-var usualMargins, lastMargins = margins{1.1, 1.25}, margins{1.2, 1.5}
+var usualMargins, lastMargins = margins{1.03, 1.05}, margins{1.2, 1.5}
 
 const (
 	// Without a confidence interval, as after an election, another run may differ by these factors.
@@ -28,6 +28,8 @@ const (
 	intervalFactor = 1.5
 	// deviations is the number of standard deviations by which a count of events may be off. It allows for events that come in bursts.
 	deviations = 4
+	// searchEffort is how many times the first run is spent on the search for an event that a bound forbids.
+	searchEffort = 7.5
 )
 
 // isClear reports whether the verdict of the value holds throughout its plausible range.
@@ -37,8 +39,8 @@ func isClear(c metric.Comparison, j Judgement, allowed margins) bool {
 		margin = allowed.missed
 	}
 	switch {
-	case forbidsAny(c): // No run can prove that an event never happens, but a fault deserves several tries.
-		return len(j.Runs) > 1 || !j.Decisive.Faulted()
+	case forbidsAny(c) && j.Verdict == Met: // No run can prove that an event never happens, so a fixed effort must do.
+		return j.effort >= searchEffort || !countsEvents(c.Metric) && !j.Decisive.Faulted()
 	case c.Op == "=":
 		return true
 	case j.Value < c.Bound || j.Value == c.Bound && (c.Op == "<=" || c.Op == ">"):
@@ -48,14 +50,20 @@ func isClear(c metric.Comparison, j Judgement, allowed margins) bool {
 	}
 }
 
-// forbidsAny reports whether a bound allows no event at all, as deadlocks = 0 and unstable < 1 do.
+// forbidsAny reports whether a bound allows no event at all, as deadlocks = 0 and unstable < 1 do, or no retry, as attempts_max = 1 does.
 func forbidsAny(c metric.Comparison) bool {
+	if c.Metric.Name == "attempts_max" {
+		c.Bound--
+	}
 	least := math.SmallestNonzeroFloat64
 	if c.Metric.Unit == metric.Count || c.Metric.Name == result.CollapsedMetric.Name {
 		least = 1
 	}
 	return c.Holds(0) && !c.Holds(least) && c.Op[0] != '>'
 }
+
+// countsEvents is false for a metric that only classifies a run, such as unstable, and which a longer run has no more chances to raise.
+func countsEvents(m metric.Metric) bool { return m.Total || m.PerClass || isAverage(m) }
 
 // isAverage reports whether a longer run measures the same value more precisely. That is false of totals and maxima.
 func isAverage(m metric.Metric) bool {
@@ -91,6 +99,9 @@ func rangeOfRun(m metric.Metric, r *result.Result, shorter *Judgement) (low, hig
 	own, _ := r.Estimate(m.Class, m.Name)
 	value, factor := own.Mean, noiseFactor(m, r)
 	if own.Known() && r.HasInterval() {
+		if m.Unit == metric.Share {
+			return stats.WilsonEnds(value, intervalFactor*own.Half)
+		}
 		return value - intervalFactor*own.Half, value + intervalFactor*own.Half
 	}
 	_, isLatency := m.Tail()
@@ -139,6 +150,8 @@ func valueOfOneEvent(m metric.Metric, r *result.Result) float64 {
 	switch {
 	case m.Total && m.Unit == metric.Count:
 		return 1
+	case m.Unit == metric.Number && strings.HasSuffix(m.Name, metric.PerCommitSuffix), m.Name == "aborts_per_commit":
+		return stats.Ratio(1, k.Committed)
 	case m.Name == result.ThroughputMetric.Name:
 		value, _ := m.Of(r)
 		return stats.Ratio(value, k.Committed)
@@ -159,9 +172,9 @@ func valueOfOneEvent(m metric.Metric, r *result.Result) float64 {
 // rangeOfCount returns the range of the expected number of events, given that n occurred in trials that each have one with the given
 // probability. The square root of such a count has a standard deviation of about one half if the events are rare.
 func rangeOfCount(n, probability float64) (fewest, most float64) {
-	half := deviations * math.Sqrt(1-probability) / 2
-	below, above := max(math.Sqrt(n)-half, 0), math.Sqrt(n)+half
-	return below * below, above * above
+	root := math.Sqrt(n) + deviations*math.Sqrt(1-probability)/2
+	most = root * root
+	return n * n / most, most // The range is symmetric on a logarithmic scale, since an event that has occurred is possible.
 }
 
 // rangeOfPercentile returns the latencies between which the p-th percentile lies if its tail has fewer or more requests.

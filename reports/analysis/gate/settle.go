@@ -10,6 +10,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/settings"
+	"interleave/reports/analysis/stats"
 	"interleave/reports/finding"
 	"interleave/reports/result"
 	"interleave/reports/result/note"
@@ -55,6 +56,8 @@ type Judgement struct {
 	OverBudget bool
 	// Wanted has the follow-up runs that are needed next, if they are missing. The verdict is then inconclusive.
 	Wanted []note.Changes
+
+	effort float64 // the length of Runs together, as a multiple of that of the run that is judged
 }
 
 // Trial says how the runs of a judgement differ from the run that is judged. The zero value stands for that run alone.
@@ -93,7 +96,9 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 			return j
 		}
 		if estimate == 0 || spent+estimate > budget {
-			if j.Noisy && isClear(c, j, lastMargins) && !j.wantsClients(c) {
+			// Runs without an event meet a bound of zero, and so must meet any that is higher.
+			hadNoEvent := j.Value == 0 && j.Verdict == Met || forbidsAny(c)
+			if j.Noisy && (hadNoEvent || isClear(c, j, lastMargins)) && !j.wantsClients(c) {
 				j.Noisy = false
 			} else {
 				j.Verdict, j.OverBudget = Inconclusive, true
@@ -142,6 +147,7 @@ func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.R
 	j := Judgement{Trial: t, Runs: runs}
 	// A run whose value is undefined or invalid spoils the mean. So does one with an event that the bound forbids.
 	for _, run := range runs {
+		j.effort += stats.Ratio(run.WarmupNS+run.WindowNS, r.WarmupNS+r.WindowNS)
 		value, defined := c.Metric.Of(run)
 		verdict, why := Judge(c, run)
 		if run != r && run.Verdict.Failed() { // The table does not show this failure, so the verdict must.
@@ -164,7 +170,7 @@ func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.R
 		j.Verdict = Missed
 	}
 	// What the user gave is the experiment, so its value is exact if nothing that could change it is left to us.
-	if mayFollowUp(c, r) && (choosesSeed(r) || choosesLength(r) && lengthReducesNoise(c.Metric, r)) {
+	if mayFollowUp(c, r) && (choosesSeed(r) || choosesLength(r) && lengthReducesNoise(c, r)) {
 		j.Low, j.High = plausibleRange(c.Metric, runs, shorter)
 		j.Noisy = !isClear(c, j, usualMargins)
 	}
@@ -179,13 +185,13 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 	}
 	longer := (lengthFactor * time.Duration(j.Decisive.WarmupNS+j.Decisive.WindowNS)).Round(time.Millisecond)
 	// A run that ended before its duration, as a finite workload does, would do so again.
-	mayLengthen := choosesLength(r) && !c.Metric.Total && longer > 2*j.Duration && longer < s.MaxVirtualTime/2
+	mayLengthen := choosesLength(r) && (!c.Metric.Total || forbidsAny(c)) && longer > 2*j.Duration && longer < s.MaxVirtualTime/2
 	withAmpleClients := next // Otherwise, a longer run would search for its clients again.
 	if j.Clients == 0 && choosesClients(s) {
 		withAmpleClients.Clients = min(clientsFactor*s.Clients, s.MaxOpen)
 	}
 	switch {
-	case mayLengthen && (j.endedTooSoon(c) || j.Noisy && lengthReducesNoise(c.Metric, r)):
+	case mayLengthen && (j.endedTooSoon(c) || j.Noisy && lengthReducesNoise(c, r)):
 		withAmpleClients.Duration = longer
 		return withAmpleClients, lengthFactor * cost(j.Runs...)
 	case j.wantsClients(c):
@@ -203,7 +209,8 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 func (j *Judgement) endedTooSoon(c metric.Comparison) bool {
 	isShort := j.Decisive.Outcome().Has(EndedTooSoon)
 	if !j.Defined && j.Valid() { // A class may have had too few requests for the metric.
-		return isShort || c.Metric.PerClass && j.Decisive.Committed > 0 && j.Duration == 0
+		k := j.Decisive.MeasuredClass(c.Metric.Class)
+		return isShort || c.Metric.PerClass && k != nil && (k.Committed > 0 || k.Requests() > 0 && j.Duration == 0)
 	}
 	return j.Verdict == Inconclusive && (isShort || j.Bias != 0 || j.NeedsLongerRuns())
 }
@@ -213,8 +220,11 @@ func mayFollowUp(c metric.Comparison, r *result.Result) bool {
 	return r.Measured == nil && !r.Verdict.Failed() && c.Metric.Better != metric.Neither
 }
 
-// lengthReducesNoise is false where a longer run would dilute the effect of a fault, or raise a total or a maximum.
-func lengthReducesNoise(m metric.Metric, r *result.Result) bool { return isAverage(m) && !r.Faulted() }
+// lengthReducesNoise is false where a longer run would dilute the effect of a fault, or raise a total or a maximum above a bound
+// that allows for some.
+func lengthReducesNoise(c metric.Comparison, r *result.Result) bool {
+	return (isAverage(c.Metric) || forbidsAny(c)) && !r.Faulted()
+}
 
 func choosesSeed(r *result.Result) bool { return !r.Settings().WasGiven("seed") }
 

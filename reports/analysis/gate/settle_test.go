@@ -83,6 +83,7 @@ func TestSettle(t *testing.T) {
 		}
 	}
 	scattered := func(s sample, r *result.Result) { takes(r, 100*ms+int64(s.seed%2)*1800*ms) }
+	rareDeadlocks := func(s sample, r *result.Result) { r.Deadlocks = uint64(s.length / time.Minute) }
 	// The half-width is 30% in the first run, and shrinks in longer ones.
 	noisy := func(s sample, r *result.Result) {
 		r.Throughput = 1000
@@ -114,6 +115,11 @@ func TestSettle(t *testing.T) {
 			outageUntil(2000 * ms)(r)
 			r.Deadlocks = uint64(s.seed / 3)
 		}, Missed, "--seed 3"},
+		{"event in a longer run", "deadlocks=0", automatic, "", rareDeadlocks, Missed, "--duration 1m30s"},
+		{"rare event", "deadlocks/commit<0.00001", automatic, "", rareDeadlocks, Missed, "--duration 1m30s"},
+		{"no event", "given_up=0", automatic, "", rareDeadlocks, Met, "--duration 1m30s"},
+		{"no event, so no higher share", "abort_ratio<0.00001%", automatic, "", rareDeadlocks, Met, "--duration 4m30s"},
+		{"property of a run", "unstable=0", automatic, "", rareDeadlocks, Met, ""},
 		{"failed check on another seed", "max<1200ms", "", "", func(s sample, r *result.Result) {
 			election(1000*ms, 1000*ms)(s, r)
 			if s.seed == 2 {
@@ -125,8 +131,8 @@ func TestSettle(t *testing.T) {
 
 		{"clear", "throughput>500", automatic, "", noisy, Met, ""},
 		{"clearly missed", "throughput>2000", automatic, "", noisy, Missed, ""},
-		{"near", "throughput>900", automatic, "", noisy, Met, "--duration 30s"},
-		{"very near", "throughput>999", automatic, "", noisy, Met, "--duration 1m30s"},
+		{"near", "throughput>800", automatic, "", noisy, Met, "--duration 30s"},
+		{"very near", "throughput>999", automatic, "", noisy, Met, "--duration 4m30s"},
 		{"given length", "throughput>900", "", "duration", noisy, Met, "--seed 3"},
 		{"given length and seed", "throughput>900", "", "duration seed", noisy, Met, ""},
 

@@ -3,6 +3,7 @@ package summary
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/base/message"
@@ -43,7 +44,7 @@ func judgedValue(t metric.Comparison, j regress.Judgement, mayChange func(settin
 	case j.Wanted != nil:
 		text += ", but only follow-up runs can confirm that; simulate run makes them if it is given the condition"
 	case j.Noisy && !math.IsInf(j.High, 1):
-		text += ", but the true value may be " + t.Metric.Format(j.Low) + " to " + t.Metric.Format(j.High)
+		text += ", but the true value may be " + formatValue(t.Metric, j.Low) + " to " + formatValue(t.Metric, j.High)
 	case j.OverBudget:
 		text += ", but further runs may differ, and would exceed their budget"
 	case j.Verdict == gate.Inconclusive:
@@ -59,16 +60,25 @@ func judgedValue(t metric.Comparison, j regress.Judgement, mayChange func(settin
 // formatBeside formats a value that stands beside its bound. It adds the exact value if rounding makes the two look equal, and
 // names the class whose value it is.
 func formatBeside(t metric.Comparison, j regress.Judgement) string {
-	text := t.Metric.Format(j.Value)
-	if j.Value != t.Bound && text == t.Metric.Format(t.Bound) {
+	text := formatValue(t.Metric, j.Value)
+	if j.Value != t.Bound && text == formatValue(t.Metric, t.Bound) {
 		exact := units.Exact(j.Value)
 		if t.Metric.Unit == metric.Time {
-			exact += " ns"
+			exact = units.Exact(math.Round(j.Value)) + " ns"
 		}
 		text += " (" + exact + ")"
 	}
 	if worst := runset.WorstClassIn(t.Metric, []*result.Result{j.Decisive}); worst != "" && !j.IsMean {
 		text += " of class " + worst
+	}
+	return text
+}
+
+// formatValue is like Metric.Format, but gives the digits of a small share, which a reader must compare with its bound.
+func formatValue(m metric.Metric, v float64) string {
+	text := m.Format(v)
+	if m.Unit == metric.Share && strings.HasPrefix(text, "<") {
+		return strconv.FormatFloat(100*v, 'f', 1-int(math.Floor(math.Log10(100*v))), 64) + "%"
 	}
 	return text
 }
