@@ -40,6 +40,10 @@ func (h *header) interpret(o Options) error {
 	}
 	for i, heading := range h.cells.Header.Cells {
 		c := h.meaningAs(heading, i)
+		// After the outcome, csv-wide has metrics that not every row can predict, such as the counters of protocols.
+		if before := h.cells.Header.Cells[:i]; c.role != settingColumn && slices.Contains(before, "command") && slices.Contains(before, "outcome") {
+			c = column{role: ignoredColumn}
+		}
 		// In csv-wide, the command already has the settings of the row.
 		isLabel := c.role == unknownColumn || c.role == ignoredColumn && !slices.Contains(h.cells.Header.Cells, "command")
 		if h.hasRowNames(i) && (isLabel || c.role == settingColumn && !h.suits(&c, i)) { // variant is also a parameter

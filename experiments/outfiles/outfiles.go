@@ -12,6 +12,7 @@ import (
 	"interleave/internal/base/exit"
 	"interleave/internal/base/protofile"
 	"interleave/reports"
+	"interleave/reports/render/export"
 	"interleave/reports/render/figures"
 	"interleave/reports/render/overview"
 	"interleave/sim/pool/store"
@@ -40,14 +41,19 @@ func derive(files map[string]string, s *spec.Spec, results []*reports.Result, pi
 			files[path.Join(store.FiguresDir, f.Name)] = f.Text
 		}
 	}
-	var data, report strings.Builder
+	var data, runs, report strings.Builder
 	if err := reports.WriteCSV(&data, results); err != nil {
 		return nil, fmt.Errorf("%s: %w", store.DataFile, err)
+	}
+	if err := export.WriteWideCSV(&runs, results); err != nil {
+		return nil, fmt.Errorf("%s: %w", store.RunsFile, err)
 	}
 	if err := htmlreport.Write(&report, s, results, pictures, by); err != nil {
 		return nil, fmt.Errorf("%s: %w", store.ReportFile, err)
 	}
-	files[store.DataFile], files[store.ReportFile] = data.String(), report.String()
+	files[store.DataFile] = data.String()
+	files[store.RunsFile] = runs.String()
+	files[store.ReportFile] = report.String()
 	addSources(files, func(protocol string) bool {
 		return slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Protocol() == protocol })
 	})

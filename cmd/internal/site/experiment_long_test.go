@@ -84,7 +84,7 @@ func TestExperimentAssignment(t *testing.T) {
 	p.Wait(tableHasSeries(3))
 	audit(t, p)
 	const throughput = "figures/throughput-zipfian-keys"
-	cli.expectDownloads(p, "--out .", throughput+".svg", throughput+".pdf", "figures/latency-zipfian-keys.csv", "data.csv", "spec.yaml", "report.html")
+	cli.expectDownloads(p, "--out .", throughput+".svg", throughput+".pdf", "figures/latency-zipfian-keys.csv", "runs.csv", "data.csv", "spec.yaml", "report.html")
 	cli.expectLink(p)
 	p.Wait("document.querySelectorAll('.sections .chart:has([data-file^=latency-cdf]) .line').length >= 6")
 

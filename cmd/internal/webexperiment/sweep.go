@@ -15,6 +15,7 @@ import (
 	"interleave/experiments/search"
 	"interleave/reports"
 	"interleave/reports/render/charts"
+	"interleave/reports/render/export"
 	"interleave/reports/render/figures"
 	"interleave/reports/render/overview"
 	"interleave/reports/timeline"
@@ -105,6 +106,7 @@ func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLi
 		}
 		return htmlreport.Write(w, s, results, pictures, overview.Ranking{})
 	})
+	o.offer(store.RunsFile, "One row for each run (CSV)", func(_ context.Context, w io.Writer) error { return export.WriteWideCSV(w, results) })
 	o.offer(store.DataFile, "All data (CSV)", func(_ context.Context, w io.Writer) error { return reports.WriteCSV(w, results) })
 	o.offer(store.SpecFile, "Spec file", func(_ context.Context, w io.Writer) error {
 		_, err := io.WriteString(w, s.YAML())

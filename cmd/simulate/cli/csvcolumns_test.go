@@ -24,8 +24,8 @@ func TestPositionsOfCSVColumns(t *testing.T) {
 			t.Errorf("%s: columns %s, want %s", flags, got, want)
 		}
 		wide := splitLines(stdoutOf(t, append(args, "--format", "csv-wide")...))[0]
-		if _, appended, _ := strings.Cut(want, fixed); !strings.HasSuffix(wide, appended) {
-			t.Errorf("%s: the wide table does not end in %s: %s", flags, appended, wide)
+		if _, appended, _ := strings.Cut(want, fixed); !strings.Contains(wide, appended+",") {
+			t.Errorf("%s: the wide table lacks %s before its further metrics: %s", flags, appended, wide)
 		}
 	}
 }

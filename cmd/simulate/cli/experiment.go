@@ -39,7 +39,7 @@ func listExperiment(env *environment, dir string, written []string) {
 		}
 	}
 	dir = input.Printable(dir)
-	fmt.Fprintf(env.err, "\nReport   %s\nData     %s\n", filepath.Join(dir, store.ReportFile), filepath.Join(dir, store.DataFile))
+	fmt.Fprintf(env.err, "\nReport   %s\nData     %s %s\n", filepath.Join(dir, store.ReportFile), filepath.Join(dir, store.RunsFile), filepath.Join(dir, store.DataFile))
 	measured := slices.Contains(written, store.CalibratedFile)
 	if measured {
 		fmt.Fprintf(env.err, "         %s %s\nSpec     %s\n", filepath.Join(dir, store.ResultsFile), filepath.Join(dir, store.TableFile), filepath.Join(dir, store.CalibratedFile))

@@ -56,7 +56,7 @@ func TestExperimentIsTheSameElsewhere(t *testing.T) {
 			write(t, filepath.Join("c", name), forged(text, `"build": "`, `"build": "on a moon, `))
 		}
 	}
-	const want = "4 runs reproduced: identical events and metrics\n8 files regenerated: identical contents\n"
+	const want = "4 runs reproduced: identical events and metrics\n9 files regenerated: identical contents\n"
 	if out, errs, code := command(sim.Run, "", "verify", "a/b"); code != 0 || errs != "" || out != want {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}

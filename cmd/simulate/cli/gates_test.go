@@ -84,7 +84,7 @@ func TestBiasedValuesAreNotComparable(t *testing.T) {
 	wantOutput(t, "compare --details "+fair+" "+biased, exitFailed, "Shut out: the new side", "not comparable")
 	for _, format := range []string{"csv", "csv-wide"} {
 		out := stdoutOf(t, "report", biased, "--format", format)
-		if !strings.HasSuffix(splitLines(out)[0], ",outcome") || !regexp.MustCompile(`(?m)^occ,.*,shut-out$`).MatchString(out) {
+		if !strings.Contains(columnOf(t, out, "outcome"), "shut-out") || !regexp.MustCompile(`(?m)^occ,.*,shut-out(,|$)`).MatchString(out) {
 			t.Errorf("%s lacks the outcome:\n%.2500s", format, out)
 		}
 	}

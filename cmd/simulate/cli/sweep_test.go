@@ -21,9 +21,10 @@ func TestSweepOfParameterWithoutEffect(t *testing.T) {
 		for range 2 { // The second command finds the directory of the first.
 			out, errs, code := command(sim.Run, "figures: none", args...)
 			var values []string
+			_, further, _ := strings.Cut(splitLines(out)[0], ",outcome")
 			for _, row := range splitLines(out)[1:] {
 				cells := strings.Split(row, ",")
-				values = append(values, cells[len(cells)-2]) // the last is the outcome
+				values = append(values, cells[len(cells)-strings.Count(further, ",")-2]) // the column before the outcome
 			}
 			if code != exitOK || strings.Join(values, " ") != c.values {
 				t.Errorf("%s: exit %d and rows with %q, want %s: %s", c.flags, code, values, c.values, errs)

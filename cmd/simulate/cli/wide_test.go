@@ -7,6 +7,36 @@ import (
 	"testing"
 )
 
+// recordsOf returns the rows of a CSV file, with their cells by heading.
+func recordsOf(t *testing.T, text string) (records []map[string]string) {
+	t.Helper()
+	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, row := range rows[1:] {
+		record := map[string]string{}
+		for i, heading := range rows[0] {
+			record[heading] = row[i]
+		}
+		if len(record) != len(row) {
+			t.Fatalf("a heading is repeated: %q", rows[0])
+		}
+		records = append(records, record)
+	}
+	return records
+}
+
+func TestWideCSVLeavesUndefinedValuesEmpty(t *testing.T) {
+	out := stdoutOf(t, words(t, "run --protocol 2pl --distribution uniform --replication quorum --warmup 0s --duration 1us --format csv-wide")...)
+	run := recordsOf(t, out)[0]
+	for heading, want := range map[string]string{"committed": "0", "throughput": "0", "latency_p99_ns": "", "attempts_p50": ""} { // order: each is checked alone
+		if got, present := run[heading]; !present || got != want {
+			t.Errorf("%s is %q, want %q", heading, got, want)
+		}
+	}
+}
+
 func TestWideCSVAppendsSweptSettings(t *testing.T) {
 	const released = 126
 	for flags, want := range map[string][]string{
@@ -25,9 +55,9 @@ func TestWideCSVAppendsSweptSettings(t *testing.T) {
 		}
 		var appended []string
 		for _, row := range rows {
-			appended = append(appended, row[released:len(row)-1]...)
+			appended = append(appended, row[released:slices.Index(rows[0], "outcome")]...)
 		}
-		if rows[0][released-1] != "command" || rows[0][len(rows[0])-1] != "outcome" || !slices.Equal(appended, want) {
+		if rows[0][released-1] != "command" || !slices.Equal(appended, want) {
 			t.Errorf("%s: after the column %s come %q, want %q after command", flags, rows[0][released-1], appended, want)
 		}
 	}

@@ -24,7 +24,7 @@ const (
 	columnHalfWidth = "half_width" // the half-width of its 95% confidence interval; empty if there is none
 )
 
-// outcomeColumn is the last column of both formats. It has the kind of a run's outcome.
+// outcomeColumn has the kind of a run's outcome, in both formats.
 const outcomeColumn = "outcome"
 
 // The kinds of a row of WriteCSV.

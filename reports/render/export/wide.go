@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/runset"
@@ -16,8 +17,8 @@ import (
 )
 
 // The wide table starts with the columns of version 0.1, which programs read by position. Abort reasons and
-// latency components that were added later therefore get no column. A setting that was added later gets a column
-// at the end if it is swept.
+// latency components that were added later therefore come last. A setting that was added later gets a column
+// after those of version 0.1 if it is swept.
 const (
 	wideReasons txnproto.AbortReason = 17
 	wideParts   wire.Part            = 12
@@ -51,30 +52,36 @@ var wideOnly = map[string]func(*result.Result) string{
 	"isolation_found":        func(r *result.Result) string { return r.Isolation.Found },
 	"digest":                 func(r *result.Result) string { return r.Digest },
 	"throughput_half_width":  throughputHalfWidth,
-	"attempt_latency_p50_ns": func(r *result.Result) string { return itoa(r.AttemptLatency.P50NS) },
-	"attempt_latency_p99_ns": func(r *result.Result) string { return itoa(r.AttemptLatency.P99NS) },
-	"attempts_p50":           func(r *result.Result) string { return itoa(r.Attempts.P50) },
+	"attempt_latency_p50_ns": func(r *result.Result) string { return sampledCell(r.AttemptLatency.P50NS) },
+	"attempt_latency_p99_ns": func(r *result.Result) string { return sampledCell(r.AttemptLatency.P99NS) },
+	"attempts_p50":           func(r *result.Result) string { return sampledCell(r.Attempts.P50) },
 	"lock_wait_time_ns":      func(r *result.Result) string { return serverSideCSV(r, itoa(r.LockWaitNS)) },
 	"messages":               func(r *result.Result) string { return serverSideCSV(r, utoa(r.Resources.MessageCount)) },
 }
 
-func wideCell(r *result.Result, name string) string {
-	if of := wideOnly[name]; of != nil {
+// wideCell returns the value of a metric for a class. It is empty if the run has no data for it, because a 0 would
+// bias the mean of the column.
+func wideCell(r *result.Result, class, name string) string {
+	if of := wideOnly[name]; of != nil && class == metric.All {
 		return of(r)
 	}
 	d, _ := r.Definition(name)
-	v, present := d.Lookup(r)
-	if d.CountsStarved() || d.CountsLate() { // The other columns have always had 0 for a value without data.
-		v, present = r.Measure(metric.All, name)
-	}
-	switch {
-	case !present:
+	switch v, defined := r.Measure(class, name); {
+	case !defined:
 		return ""
 	case d.Unit == metric.Count || d.Unit == metric.Time:
-		return itoa(int64(v))
+		return strconv.FormatFloat(v, 'f', -1, 64) // Without an exponent, a whole number can be read as an integer.
 	default:
 		return ftoa(v)
 	}
+}
+
+// sampledCell returns the cell of a percentile, which is 0 only if it has no samples.
+func sampledCell(n int64) string {
+	if n == 0 {
+		return ""
+	}
+	return itoa(n)
 }
 
 // serverSideCSV returns the cell of a server-side metric, which is empty for a run on real servers.
@@ -112,14 +119,15 @@ func WideHeader(settings []string) []string {
 
 var peakColumns = []string{"peak_shape", "peak_limit", "peak_resource", "peak_subject_to"}
 
-// WideColumns returns every column that WriteWideCSV can write, other than settings and metrics on request.
+// WideColumns returns every column that WriteWideCSV can write up to the outcome, other than settings and metrics on request.
 func WideColumns() []string {
 	return slices.Concat(WideHeader(nil), peakColumns, RowColumns, []string{outcomeColumn})
 }
 
 // WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
 // setting or parameter that is not among those columns, and then the outcome of any search for peak load. The column
-// clients is always a number. The metrics among named that are written on request follow, and are those of all requests. The name and position of a named row follow them, and the outcome is last.
+// clients is always a number. The metrics among named that are written on request follow, then the name and position
+// of a named row, and the outcome. After the outcome come all other values that WriteCSV has of a run.
 func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)
@@ -146,7 +154,10 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 	}
 	rowHeads := rowColumns(results)
 	missingHead, missing := missingColumn(results)
-	out.Write(slices.Concat(heads, rowHeads, last, missingHead, []string{outcomeColumn}))
+	heads = slices.Concat(heads, rowHeads, last, missingHead, []string{outcomeColumn})
+	results = result.WithLosses(results)
+	heads, further := furtherColumns(heads, results, named)
+	out.Write(heads)
 	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
@@ -154,7 +165,7 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 		}
 		row[slices.Index(wideSettings, "clients")] = runset.Clients(r)
 		for _, name := range wideMetrics {
-			row = append(row, wideCell(r, name))
+			row = append(row, wideCell(r, metric.All, name))
 		}
 		for reason := txnproto.AbortReason(1); reason <= wideReasons; reason++ {
 			row = append(row, utoa(r.Aborts[reason.String()]))
@@ -170,15 +181,34 @@ func WriteWideCSV(w io.Writer, results []*result.Result, named ...metric.Metric)
 			row = append(row, string(peak.Shape), string(peak.Limit), peak.Resource, peak.SubjectTo)
 		}
 		for i := range requested {
-			row = append(row, wideCell(r, requested[i].Name))
+			row = append(row, wideCell(r, metric.All, requested[i].Name))
 		}
 		row = append(row, RowCells(r.Row)[:len(rowHeads)]...)
 		for _, name := range last {
-			row = append(row, wideCell(r, name))
+			row = append(row, wideCell(r, metric.All, name))
 		}
-		out.Write(slices.Concat(row, missing, []string{r.Outcome().Kind()}))
+		row = slices.Concat(row, missing, []string{r.Outcome().Kind()})
+		for _, v := range further {
+			row = append(row, wideCell(r, v.Class, v.Metric))
+		}
+		out.Write(row)
 	}
 	return out.Flush()
+}
+
+// furtherColumns returns heads with a column for each value that a run has and that they lack, and one value of each such
+// column. A heading is a name that --metric accepts, such as long.latency_p99_ns.
+func furtherColumns(heads []string, results []*result.Result, named []metric.Metric) (_ []string, further []result.Value) {
+	metrics := withRequested(result.CSVMetrics(results), named)
+	for _, r := range results {
+		for _, v := range r.Values(metrics) {
+			if heading := strings.TrimPrefix(v.Class+"."+v.Metric, metric.All+"."); !slices.Contains(heads, heading) {
+				heads = append(heads, heading)
+				further = append(further, v)
+			}
+		}
+	}
+	return heads, further
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -102,7 +102,7 @@ func derivedFiles(dir string) []string {
 	}
 	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
 	for line := range strings.Lines(string(sums)) {
-		if _, name, ok := ParseChecksum(line); ok && (filepath.Dir(name) == FiguresDir || strings.HasPrefix(name, ProtocolsDir+"/")) {
+		if _, name, ok := ParseChecksum(line); ok && (name == RunsFile || filepath.Dir(name) == FiguresDir || strings.HasPrefix(name, ProtocolsDir+"/")) {
 			names = append(names, name)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 const (
 	SpecFile   = "spec.yaml"
 	DataFile   = "data.csv"
+	RunsFile   = "runs.csv" // one row for each run; releases up to 0.12 did not write it
 	ReportFile = "report.html"
 	SumsFile   = "SHA256SUMS" // of all others, as sha256sum writes them
 )
