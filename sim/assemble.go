@@ -353,6 +353,7 @@ func (r *run) makeClients(info workloads.Info) {
 			cfg.Observer = attemptEvents{cfg.Observer, r.events}
 		}
 		r.clients = client.New(r.loop, s.Seed, r.workloads, r.cluster, cfg)
+		r.clients.OnAttemptBegin = r.attemptBegan
 		r.clients.OnTurnedAway, r.clients.OnRequestEnd = r.stats.rejected, r.length.requestEnded
 		r.clients.OnArrival, r.clients.OnTimeout = r.stats.arrived, r.faults.outages.requestsHeld
 	}

@@ -22,17 +22,20 @@ func attachEvents(cfg *nodes.Config, clients int) {
 	cfg.Events.Attach(cfg.Loop, c)
 }
 
-// attemptEvents reports the clients' attempts as events, and forwards every record to the embedded Observer.
+// attemptBegan reports the start of an attempt to the run's events and to its timeline.
+func (r *run) attemptBegan(tx *txnproto.Info) {
+	if r.events.On() && r.events.Follows(tx.Request) {
+		r.events.Add(runevent.AttemptBegan{Txn: tx.ID, Request: tx.Request, Client: tx.Client, Class: tx.Class, Number: tx.Attempt})
+	}
+	if t := r.opt.Timeline; t != nil {
+		t.Began(tx, r.loop.Now())
+	}
+}
+
+// attemptEvents reports the ends of the clients' attempts as events, and forwards every record to the embedded Observer.
 type attemptEvents struct {
 	client.Observer
 	events *runevent.Recorder
-}
-
-// AttemptBegan implements clienthook.BeginObserver.
-func (o attemptEvents) AttemptBegan(tx *txnproto.Info) {
-	if o.events.Follows(tx.Request) {
-		o.events.Add(runevent.AttemptBegan{Txn: tx.ID, Request: tx.Request, Client: tx.Client, Class: tx.Class, Number: tx.Attempt})
-	}
 }
 
 // AttemptEnded implements client.Observer.

@@ -33,7 +33,7 @@ func (o *timelineObserver) RequestEnded(r *client.RequestRecord) {
 // Waited implements nodes.WaitObserver.
 func (o *timelineObserver) Waited(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key, d time.Duration) {
 	o.Collector.Waited(shard, txn, key, d)
-	o.timeline.Waited(shard, txn, o.loop.Now())
+	o.timeline.Waited(shard, txn, d, o.loop.Now())
 }
 
 // WaitedForPlace implements nodes.WaitObserver.

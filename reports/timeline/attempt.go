@@ -81,9 +81,11 @@ type Wait struct {
 	Shard      txnproto.ShardID
 	Begin, End event.Time
 	Key        txnproto.Key
-	// For lists the blocking attempts. It is empty if the attempt waited for the end of an epoch, at which its
-	// position in the global order is decided.
+	// For lists the blocking attempts, if the protocol has named any.
 	For []Who
+	// Epoch says that the attempt waited for the end of an epoch, at which its position in the global order is decided.
+	// For is then empty.
+	Epoch bool
 	// Refused says that the attempt was aborted instead of being blocked.
 	Refused bool
 	open    bool

@@ -70,7 +70,7 @@ func (l *Life) marksOf(a *Attempt) []timedMark {
 		if w.Refused || w.Lasted() < a.minShownWait(false) {
 			continue
 		}
-		m := diagram.Mark{Lane: ownLane, Text: "wait", Style: diagram.Neutral, Waiting: true, Label: clock(w.Begin), Caption: short(w.Lasted()) + " for the epoch"}
+		m := diagram.Mark{Lane: ownLane, Text: "wait", Style: diagram.Neutral, Waiting: true, Label: clock(w.Begin), Caption: short(w.Lasted()) + " for " + w.awaited()}
 		if s := a.access(w.Key, w.End+1); s != nil && len(w.For) > 0 {
 			m.Text, m.Style = s.short(w.Key), s.style()
 		}

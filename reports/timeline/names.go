@@ -66,7 +66,7 @@ func (w *Wait) describe(key string) string {
 	s := short(w.Lasted())
 	switch n := len(w.For); {
 	case n == 0:
-		return s + " for the end of the epoch"
+		return s + " for " + w.awaited()
 	case w.For[0].Request == 0:
 		s += " for " + w.For[0].Txn.String()
 	default:
@@ -76,6 +76,14 @@ func (w *Wait) describe(key string) string {
 		s += fmt.Sprintf(" and %d more", n)
 	}
 	return s + " on " + key
+}
+
+// awaited says what a wait without known blockers was for.
+func (w *Wait) awaited() string {
+	if w.Epoch {
+		return "the end of the epoch"
+	}
+	return "other transactions"
 }
 
 // client names the attempt's client or, if that is unknown, its transaction.

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -36,7 +37,7 @@ type unfinishedKeeper interface {
 //
 //	r := New(keeper)
 //	r.Start(now)     // the clients begin
-//	r.Sent, r.Answered, r.Blocked, r.Waited, r.AttemptEnded …
+//	r.Began, r.Sent, r.Answered, r.Blocked, r.Waited, r.AttemptEnded …
 //	r.Stop(now)      // the run is over
 //	r.Close()
 type Recorder struct {
@@ -129,6 +130,9 @@ func (r *Recorder) inProgress(txn txnproto.TxnID) *Attempt {
 	}
 	return nil
 }
+
+// Began records the start of an attempt. Under a leaderless protocol, it may send no message that Sent receives.
+func (r *Recorder) Began(tx *txnproto.Info, now event.Time) { r.of(tx, r.since(now)) }
 
 // Sent implements client.Watcher.
 func (r *Recorder) Sent(m *wire.Message, now, reaches event.Time) {
@@ -223,10 +227,25 @@ func (a *Attempt) endWait(shard txnproto.ShardID, now event.Time) {
 	}
 }
 
-// Waited records the end of the wait of txn at a shard.
-func (r *Recorder) Waited(shard txnproto.ShardID, txn txnproto.TxnID, now event.Time) {
-	if a := r.inProgress(txn); a != nil {
-		a.endWait(shard, r.since(now))
+// Waited records the end of the wait of txn at a shard, which has lasted for d.
+func (r *Recorder) Waited(shard txnproto.ShardID, txn txnproto.TxnID, d time.Duration, now event.Time) {
+	a := r.inProgress(txn)
+	if a == nil {
+		return
+	}
+	now = r.since(now)
+	a.endWait(shard, now)
+	// A controller may call Blocked late or never, as when a whole batch waits at a barrier. A transaction that has
+	// been sequenced then waits for the batches that the other sequencers have made in its epoch.
+	unannounced := Wait{Shard: shard, Begin: now.Add(-d), End: now}
+	for _, w := range a.Waits {
+		unannounced.Epoch = unannounced.Epoch || w.Epoch
+		if w.Shard == shard && w.End > unannounced.Begin {
+			unannounced.End = min(unannounced.End, w.Begin)
+		}
+	}
+	if unannounced.Lasted() > 0 {
+		a.Waits = append(a.Waits, unannounced)
 	}
 }
 
@@ -234,7 +253,7 @@ func (r *Recorder) Waited(shard txnproto.ShardID, txn txnproto.TxnID, now event.
 func (r *Recorder) WaitedForPlace(shard txnproto.ShardID, txn txnproto.TxnID, begin event.Time, d time.Duration) {
 	if a := r.inProgress(txn); a != nil {
 		begin = r.since(begin)
-		a.Waits = append(a.Waits, Wait{Shard: shard, Begin: begin, End: begin.Add(d)})
+		a.Waits = append(a.Waits, Wait{Shard: shard, Begin: begin, End: begin.Add(d), Epoch: true})
 	}
 }
 
@@ -266,6 +285,12 @@ func (r *Recorder) AttemptEnded(e *client.AttemptRecord) {
 // end closes an attempt's waits, and passes the attempt to the Keeper.
 func (r *Recorder) end(a *Attempt, now event.Time) {
 	a.End = now
+	if a.Ending == Committed || a.Ending == RolledBack {
+		// A wait that is still open has not delayed the attempt. It is at a replica whose answer the client did not need.
+		a.Waits = slices.DeleteFunc(a.Waits, func(w Wait) bool { return w.open })
+	}
+	// Waits without blockers are recorded only after they have ended.
+	slices.SortStableFunc(a.Waits, func(x, y Wait) int { return cmp.Compare(x.Begin, y.Begin) })
 	for i := range a.Waits {
 		if w := &a.Waits[i]; w.open {
 			w.open, w.End = false, now

@@ -201,7 +201,7 @@ func (t *Trace) span(a *Attempt, s *span) {
 	}
 	w := s.wait
 	title := "waits"
-	if len(w.For) == 0 {
+	if w.Epoch {
 		title = "waits for the epoch's end"
 	}
 	t.slice(a.Client, s.from, s.to, title, "wait")

@@ -54,8 +54,8 @@ func (a *attempt) start() {
 	if d := &s.c.deadlines; d.attemptTimeout > 0 {
 		a.timeout = s.c.loop.Schedule(s.now().Add(d.attemptTimeout), d.hAttempt, uint64(s.id))
 	}
-	if o := s.c.begins; o != nil {
-		o.AttemptBegan(&s.tx)
+	if s.c.OnAttemptBegin != nil {
+		s.c.OnAttemptBegin(&s.tx)
 	}
 	s.router.reset()
 	s.commit.reset()

@@ -83,8 +83,8 @@ type Clients struct {
 	OnArrival func(now event.Time)
 	// OnTimeout, if set, is called when a client stops waiting for a reply.
 	OnTimeout func()
-
-	begins clienthook.BeginObserver // Config.Observer, if it is one
+	// OnAttemptBegin, if set, is called when an attempt begins.
+	OnAttemptBegin func(tx *txnproto.Info)
 
 	// Buffers shared by all sessions, each valid until its next use.
 	scratch                 txnproto.Result
@@ -104,7 +104,6 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 		c.policies = policies.New(policies.Selection{Retry: RetryPolicyNames[cfg.Retry.Policy], Backoff: cfg.Retry.backoff()}, seed, w.Classes())
 	}
 	c.admission.init(c)
-	c.begins, _ = cfg.Observer.(clienthook.BeginObserver)
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey, c.startKey = seed.Key("clients/think"), seed.Key("clients/start")
 	c.phases = []clienthook.Phase{{Clients: cfg.Clients, Think: cfg.Think}}

@@ -25,11 +25,6 @@ type Homed interface {
 	HomeRows() []txnproto.Key
 }
 
-// BeginObserver is a client.Observer that is also told when an attempt begins.
-type BeginObserver interface {
-	AttemptBegan(tx *txnproto.Info)
-}
-
 // A Stamper replaces the timestamps that attempts draw, as an exercise that declares them requires.
 type Stamper interface {
 	// Stamp may change tx.TS and tx.FirstTS of an attempt that has just drawn its timestamp.
