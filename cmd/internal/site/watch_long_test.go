@@ -3,8 +3,12 @@
 package site
 
 import (
+	"fmt"
 	"net/http"
+	"slices"
 	"testing"
+
+	"interleave/reports/render/draw"
 )
 
 func TestWatchExercise(t *testing.T) {
@@ -109,5 +113,56 @@ func TestWatchInWebAssembly(t *testing.T) {
 	p.Wait(watchIsDone + " && " + shows(".run", "Optimistic"))
 	p.Click("#follow")
 	p.Wait(shows(".sequence svg", "writes-durable") + " && document.querySelectorAll('dialog tr').length == 2")
+	audit(t, p)
+}
+
+func TestWatchExerciseInAPhase(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "protocol=2pl,occ&theta=0.3&replication=quorum&warmup=50ms&phases=calm:1s%3Bsale:2s:theta=0.99")
+	const selectedGoal = "document.querySelector('[name=goal]')?.selectedOptions[0].text"
+	showPhase := func(name string) {
+		press(p, ".phases", name)
+		p.Wait(shows(".phases [aria-pressed=true]", name) + " && " + watchIsDone)
+	}
+	p.Wait(watchIsDone)
+	p.Eval(recordCopies, nil)
+	showPhase("Phase sale")
+	p.Click("#create-exercise")
+	p.Wait(selectedGoal + ".endsWith('in phase sale')")
+	choose(p, "[name=goal]", "3")
+	p.Wait(selectedGoal + " == 'Maximum starved share (%) in phase sale'")
+	p.Click("[name=target]")
+	p.Type("1")
+	p.Press("Enter")
+	waitForFields(p, "goal=phase:sale.starved<=1%")
+	p.Wait(shows(".assignment h1", "phase sale") + " && " + shows(".grade", "Solved") + " && " + watchIsDone)
+	p.Wait(shows(".run .good", "Goal met") + " && " + shows(".run .bad", "Goal not met"))
+	p.Wait(`[...document.querySelectorAll('.run')].every(card =>
+		(parseFloat(card.querySelector('.metrics div:last-child dd').innerText) <= 1) == card.innerText.includes('Goal met'))`)
+
+	// The goal stays with its phase, whichever is in view.
+	for i, view := range []string{"Phase sale", "Phase calm", "Whole run"} {
+		showPhase(view)
+		p.Wait(shows(".grade", "Solved"))
+		p.Click("#create-exercise")
+		p.Wait(fmt.Sprint(selectedGoal, " == 'Maximum starved share (%) in phase sale' && document.querySelector('[name=target]').value == ", i+1))
+		enter(p, "[name=target]", fmt.Sprint(i+2))
+		p.Click(".create .primary")
+		waitForFields(p, fmt.Sprint("goal=phase:sale.starved<=", i+2, "%"))
+		p.Wait(watchIsDone)
+	}
+
+	visit(p, "protocol=2pl&distribution=uniform&replication=quorum&ops=1&clients=4&requests=200&goal=max<8ms")
+	p.Wait(shows(".run", "(follow-up: mean of 3 seeds)"))
+}
+
+func TestWatchNamesRowsAndWaits(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "rows=Batched+%3D+calvin+colour%3Dgreen&rows=Brisk+%3D+calvin+epoch%3D4ms&distribution=uniform&replication=quorum&requests=1000")
+	p.Wait(watchIsDone + " && " + shows(".answer", "Brisk has the highest throughput"))
+	green := fmt.Sprint(".c", slices.Index(draw.ColourNames, "green"))
+	p.Wait(shows(".run:has(h2 "+green+"):has(.bar"+green+") h2", "Batched") + " && " + shows(".run h2 small", "Calvin"))
+	p.Wait(shows(".run footer", "waits for the end of an epoch") + " && " + shows(".legend", "waiting for the end of an epoch"))
+	p.Wait("document.querySelector('.rows .epoch').getBBox().width > 0")
 	audit(t, p)
 }

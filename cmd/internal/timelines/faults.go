@@ -64,6 +64,7 @@ type coarseKeeper struct {
 
 // Keep implements timeline.Keeper. An attempt replaces its client's previous one if both fit in one column.
 func (k coarseKeeper) Keep(a *timeline.Attempt) {
+	k.Waited.add(a)
 	last, hasRow := k.last[a.Client]
 	if !hasRow || a.Begin >= k.To {
 		return

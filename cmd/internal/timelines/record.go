@@ -29,9 +29,34 @@ type Recording struct {
 	timeline.Stretch
 	Run    *spec.Run
 	Result *result.Result // nil after Replay
+	Waited Waited         // over the whole run
 
 	// retrying has the request of each client whose last attempt before From was aborted, and is to be retried.
 	retrying map[txnproto.ClientID]txnproto.RequestID
+}
+
+// Waited divides the time for which attempts were blocked by its cause. A result has only the total, as lock waits.
+type Waited struct {
+	Epoch    time.Duration // for the end of a sequencer's epoch
+	Blockers time.Duration // for transactions that the protocol has named
+	Unnamed  time.Duration // for any others, such as those of the same batch
+}
+
+// add counts the waits of an attempt. Where those at several shards overlap, it counts the time once.
+func (total *Waited) add(a *timeline.Attempt) {
+	at := a.Begin
+	for _, w := range a.Waits {
+		d := max(w.End.Sub(max(at, w.Begin)), 0)
+		at = max(at, w.End)
+		switch {
+		case w.Epoch:
+			total.Epoch += d
+		case len(w.For) > 0:
+			total.Blockers += d
+		default:
+			total.Unnamed += d
+		}
+	}
 }
 
 // Record executes runs[i]. Its timeline is long enough for the given number of uncontended transactions in a row or,
@@ -62,7 +87,7 @@ func Record(ctx context.Context, runs []spec.Run, i int, phase string, transacti
 	if err != nil {
 		return nil, err
 	}
-	earlier.Result = r.Result
+	earlier.Result, earlier.Waited = r.Result, r.Waited
 	return earlier, nil
 }
 
@@ -89,6 +114,7 @@ type keeper struct {
 
 // Keep implements timeline.Keeper.
 func (k keeper) Keep(a *timeline.Attempt) {
+	k.Waited.add(a)
 	if a.End <= k.From {
 		k.retrying[a.Client] = k.retried(a)
 	}
@@ -133,7 +159,11 @@ func (r *Recording) suitableSpan(transactions int) time.Duration {
 	var latency time.Duration // of the fastest class
 	for _, class := range r.Result.Classes {
 		if s := class.Starvation; s != nil && s.Threshold != nil && s.Threshold.UncontendedNS > 0 {
-			if own := time.Duration(s.Threshold.UncontendedNS); latency == 0 || own < latency {
+			own := time.Duration(s.Threshold.UncontendedNS)
+			if class.Committed > 0 { // A protocol that needs fewer round trips than the pilot run is faster than that.
+				own = min(own, time.Duration(class.Latency.MeanNS))
+			}
+			if latency == 0 || own < latency {
 				latency = own
 			}
 		}

@@ -21,7 +21,8 @@ type Segments struct {
 	Work       []Segment `json:"work"`  // of attempts that commit, or that their programs roll back
 	Abort      []Segment `json:"abort"` // of attempts that abort
 	Unfinished []Segment `json:"unfinished"`
-	Wait       []Segment `json:"wait"`
+	Wait       []Segment `json:"wait"`    // for other transactions
+	Epoch      []Segment `json:"epoch"`   // waits for the end of a sequencer's epoch
 	Backoff    []Segment `json:"backoff"` // from an abort to the client's next attempt
 
 	// Requests says to which request the segments belong, in the order of their rows and starts.
@@ -61,7 +62,11 @@ func (r *Recording) Segments() Segments {
 			at = a.Begin
 			for _, w := range a.Waits { // The waits at several shards can overlap.
 				add(s.workOf(a), a.Request, at, w.Begin)
-				add(&s.Wait, a.Request, max(at, w.Begin), w.End)
+				list := &s.Wait
+				if w.Epoch {
+					list = &s.Epoch
+				}
+				add(list, a.Request, max(at, w.Begin), w.End)
 				at = max(at, w.End)
 			}
 			add(s.workOf(a), a.Request, at, a.End)

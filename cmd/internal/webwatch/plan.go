@@ -1,6 +1,7 @@
 package webwatch
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,6 +14,8 @@ import (
 	"interleave/cmd/internal/webtext"
 	"interleave/course/conflict"
 	"interleave/internal/base/settingtable"
+	"interleave/reports/render/seriesstyle"
+	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
 )
@@ -44,6 +47,9 @@ type Card struct {
 	Key      string `json:"key"` // equal for runs with equal outcomes
 	Protocol string `json:"protocol"`
 	Variant  string `json:"variant"` // the settings in which the run differs from the others
+	// Name is that of the run's named row, if it has one. If the link has named rows, Style replaces the protocol's.
+	Name  string         `json:"name,omitempty"`
+	Style *webtext.Style `json:"style,omitempty"`
 	// HasSchedules is false for the model of a system, whose conflicts cannot be inspected.
 	HasSchedules bool `json:"hasSchedules"`
 }
@@ -84,9 +90,34 @@ func plan(_ context.Context, params linkParams, _ webapi.Progress) (*Plan, error
 			p.Protocols = append(p.Protocols, r.Protocol)
 		}
 	}
+	nameCards(o, p.Cards)
 	p.Contention, p.Chart = contentionOf(o), chartOf(o)
 	p.Contention.Adjustable = p.Contention.Adjustable && p.Exercise.allows("theta")
 	return p, nil
+}
+
+// nameCards gives the cards the names and the styles that their rows have in the Experiment view.
+func nameCards(o *opened, cards []Card) {
+	rows, rowsOfRuns := o.spec.Rows(), o.spec.Provenance().Rows
+	if len(rowsOfRuns.ByCommand) == 0 {
+		return
+	}
+	// A style depends on the other rows of the experiment, even if the link selects only one run.
+	series := map[string]*result.Result{}
+	for _, at := range rowsOfRuns.ByCommand { // order: into a map
+		series[rows[at].Name] = &result.Result{Row: &rows[at]}
+	}
+	for i := range cards {
+		if at, ok := rowsOfRuns.Index(&o.runs[i]); ok {
+			cards[i].Name = rows[at].Name
+		} else if series[cards[i].Protocol] == nil {
+			series[cards[i].Protocol] = &result.Result{}
+		}
+	}
+	styles := seriesstyle.AssignRuns(series)
+	for i, c := range cards {
+		cards[i].Style = new(webtext.NewStyle(styles[cmp.Or(c.Name, c.Protocol)]))
+	}
 }
 
 // describeFollowUps returns what decides the follow-up runs of a card, or "" if the link is no exercise.

@@ -10,8 +10,10 @@ import (
 	"interleave/experiments/followup"
 	"interleave/internal/base/units"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/spec"
 	"interleave/txnproto/engine/wire"
 )
 
@@ -51,18 +53,32 @@ func run(ctx context.Context, params runParams, progress webapi.Progress) (*Outc
 	if err != nil {
 		return nil, err
 	}
-	recording, err := timelines.Record(ctx, o.runs, params.Run, o.link.During, transactionsInRow, progress)
+	// An exercise needs an unknown number of follow-up runs. Its progress is 1/2 after the first run, 2/3 after the second, and so on.
+	finished := 0.0
+	advance := func(fraction float64) {
+		if o.link.Goal != "" {
+			runs := finished + min(fraction, 1)
+			fraction = runs / (runs + 1)
+		}
+		progress(fraction)
+	}
+	followUp := func(ctx context.Context, r spec.Run, options sim.Options) (*result.Result, error) {
+		finished++
+		options.Progress = func(done, total int64) { advance(stats.Ratio(done, total)) }
+		return sim.Run(ctx, r, options)
+	}
+	recording, err := timelines.Record(ctx, o.runs, params.Run, o.link.During, transactionsInRow, advance)
 	if err != nil {
 		return nil, err
 	}
-	results, err := followup.ForBounds(o.link.Bounds(), o.runs[params.Run:params.Run+1], []*result.Result{recording.Result}, followup.InProcess(ctx, sim.Run))
+	results, err := followup.ForBounds(o.link.Bounds(), o.runs[params.Run:params.Run+1], []*result.Result{recording.Result}, followup.InProcess(ctx, followUp))
 	if err != nil {
 		return nil, err
 	}
 	r := results[0]
 	encoded, err := webresult.Encode(r)
 	out := &Outcome{
-		Readings: readingsOf(r, o.class()), Findings: findingsOf(r), Overhead: describeOverhead(r), Failure: timelines.Failure(r),
+		Readings: readingsOf(r, o.class()), Findings: findingsOf(r), Overhead: describeOverhead(r, recording.Waited), Failure: timelines.Failure(r),
 		Timeline: recording.Segments(), Axis: axisOf(recording.Span()), Finished: Finished{encoded, recording.Span()},
 	}
 	if o.link.During != "" { // A phase has only the readings.
@@ -93,7 +109,7 @@ func preview(ctx context.Context, params previewParams, _ webapi.Progress) (*tim
 	return new(recording.Segments()), nil
 }
 
-func describeOverhead(r *result.Result) Overhead {
+func describeOverhead(r *result.Result, waited timelines.Waited) Overhead {
 	if r.Committed == 0 {
 		return Overhead{Text: "No transaction committed"}
 	}
@@ -101,8 +117,25 @@ func describeOverhead(r *result.Result) Overhead {
 	if o.Share == 0 {
 		return Overhead{Text: "Conflicts add little latency"}
 	}
-	part := map[wire.Part]string{
-		wire.PartAdmission: "waits for admission", wire.PartLockWait: "lock waits", wire.PartBackoff: "backoff", wire.PartLostAttempts: "aborted attempts",
-	}[o.Part]
-	return Overhead{units.Share(o.Share), "of latency is " + part}
+	part := map[wire.Part]string{wire.PartAdmission: "waits for admission", wire.PartBackoff: "backoff", wire.PartLostAttempts: "aborted attempts"}[o.Part]
+	fraction := 1.0
+	if o.Part == wire.PartLockWait {
+		part, fraction = mainWait(r, waited)
+	}
+	return Overhead{units.Share(o.Share * fraction), "of latency is " + part}
+}
+
+// mainWait names the largest part of what a result counts as lock waits, and returns its fraction of them.
+func mainWait(r *result.Result, w timelines.Waited) (name string, fraction float64) {
+	epoch := stats.Ratio(w.Epoch, w.Epoch+w.Blockers+w.Unnamed)
+	switch {
+	case r.Unlogged(): // The replicas of a leaderless protocol order transactions by their dependencies.
+		return "waits for dependencies", 1
+	case w.Epoch > w.Blockers+w.Unnamed:
+		return "waits for the end of an epoch", epoch
+	case w.Unnamed > w.Blockers:
+		return "waits for other transactions", 1 - epoch
+	default:
+		return "lock waits", 1 - epoch
+	}
 }

@@ -23,6 +23,7 @@ import (
 	"interleave/reports/render/runtext"
 	"interleave/reports/result"
 	"interleave/sim"
+	"interleave/sim/pool/store"
 	"interleave/sim/spec"
 )
 
@@ -68,6 +69,7 @@ func summarize(_ context.Context, params summaryParams, _ webapi.Progress) (*Sum
 		}
 		spans[i] = r.Span
 	}
+	results = store.NameRows(o.spec, results)
 	s := &Summary{
 		Link: o.canonical().Ran(results).String(), Command: weblink.Command("run", o.settings()),
 		Metrics: metrics(), Notes: timelines.Notes(o.spec, results), Grade: gradeOf(o, results),

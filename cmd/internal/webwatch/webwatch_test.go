@@ -1,6 +1,7 @@
 package webwatch
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,10 +10,12 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"interleave/cmd/internal/timelines"
 	"interleave/cmd/internal/webresult"
 	"interleave/cmd/internal/webtext"
+	"interleave/reports/render/draw"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -71,7 +74,7 @@ func TestSegmentsFillEachRow(t *testing.T) {
 		if len(s.Work) == 0 || len(s.Abort) == 0 || len(s.Backoff) == 0 {
 			t.Errorf("%d segments of work, %d of aborts and %d of backoff: want some of each", len(s.Work), len(s.Abort), len(s.Backoff))
 		}
-		all, ends := slices.Concat(s.Work, s.Abort, s.Unfinished, s.Wait, s.Backoff), make([]int, s.Rows)
+		all, ends := slices.Concat(s.Work, s.Abort, s.Unfinished, s.Wait, s.Epoch, s.Backoff), make([]int, s.Rows)
 		slices.SortFunc(all, func(a, b timelines.Segment) int { return a[1] - b[1] })
 		for _, segment := range all {
 			row, start, length := segment[0], segment[1], segment[2]
@@ -144,6 +147,41 @@ func TestCardsNameWhatDiffers(t *testing.T) {
 	want := []string{shards + ": 1", shards + ": 1 (stored procedures)", shards + ": 2", shards + ": 2 (stored procedures)"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestNamedRows(t *testing.T) {
+	const link = "rows=Crowded+%3D+2pl&rows=Limited+%3D+2pl+mpl%3D2+colour%3Dgreen&distribution=uniform&ops=2&replication=none&requests=1000"
+	c := mustCompare(t, link)
+	var got []string
+	for _, card := range c.Plan.Cards {
+		got = append(got, card.Name, card.Style.Colour)
+	}
+	colour := func(name string) string { return fmt.Sprint("c", slices.Index(draw.ColourNames, name)) }
+	if diff := cmp.Diff([]string{"Crowded", colour("blue"), "Limited", colour("green")}, got); diff != "" {
+		t.Error(diff)
+	}
+	if got := answerText(c); !strings.Contains(got, "Crowded has the highest throughput") || !c.Summary.Cards[0].Leads[0] || c.Summary.Cards[1].Leads[0] {
+		t.Errorf("the answer is %q, and the cards are %+v", got, c.Summary.Cards)
+	}
+	if diff := cmp.Diff(c.Plan.Cards[1:], mustPlan(t, link+"&point=1").Cards, cmpopts.IgnoreFields(Card{}, "Variant")); diff != "" {
+		t.Errorf("one run of the sweep: %s", diff)
+	}
+}
+
+func TestProgressAdvancesDuringFollowUpRuns(t *testing.T) {
+	const link = "protocol=2pl&distribution=uniform&replication=quorum&ops=1&clients=4&requests=200&goal=max<8ms"
+	var fractions []float64
+	o, err := run(t.Context(), runParams{link, 0}, func(f float64) { fractions = append(fractions, f) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := webresult.Decode(o.Finished.Result)
+	if err != nil || len(r.FollowUps) != 2 {
+		t.Fatalf("want two further seeds: %v", err)
+	}
+	if !slices.IsSorted(fractions) || !slices.Contains(fractions, 0.5) || !slices.Contains(fractions, 2.0/3) || slices.Max(fractions) > 0.75 {
+		t.Errorf("the progress is %v: want 1/2 after the first run, and 2/3 after the second", fractions)
 	}
 }
 

@@ -26,7 +26,7 @@ var besideTable = Wording{ShortNames: true}
 // Phrase is a piece of a sentence.
 type Phrase struct {
 	Text     string `json:"text"`
-	Protocol string `json:"protocol,omitempty"` // if set, Text is the full name of this protocol
+	Protocol string `json:"protocol,omitempty"` // if set, Text is the full name of this protocol, or the name of its row
 }
 
 // Sentence is text in which the names of protocols are separate phrases, so that a page can emphasize them.
@@ -94,6 +94,9 @@ func (w Wording) name(v *rank.Variant) Sentence {
 		return plain(prose.Quoted(shortName(*v)))
 	}
 	protocol := v.Runs[0].Settings().ProtocolLabel
+	if v.Runs[0].Row != nil && !w.ShortNames {
+		return Sentence{{v.PlainName, protocol}}
+	}
 	full, details := label.ProtocolName(protocol), v.Details
 	switch {
 	case !w.ShortNames:

@@ -43,6 +43,8 @@ export interface Card {
 	key: string
 	protocol: string
 	variant: string
+	name?: string
+	style?: Style
 	hasSchedules: boolean
 }
 
@@ -234,6 +236,7 @@ export interface Segments {
 	abort: Array<Array<number>>
 	unfinished: Array<Array<number>>
 	wait: Array<Array<number>>
+	epoch: Array<Array<number>>
 	backoff: Array<Array<number>>
 	requests: Array<Array<number>>
 	marks: Array<Mark>
@@ -262,6 +265,12 @@ export interface StartData {
 	freeChoices: Array<FreeChoice>
 	levels: Array<LevelChoice>
 	maxTaskLength: number
+}
+
+export interface Style {
+	colour: string
+	dash: string
+	marker: string
 }
 
 export interface Summary {

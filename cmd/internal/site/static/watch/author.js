@@ -49,10 +49,15 @@ export class ExerciseDialog {
 		this.#handlers = handlers
 	}
 
-	/** The kinds of goals, which apply to the phase in view. If the link's goal is of none, it is the last one, and has no target value. */
+	/**
+	 * The kinds of goals, for the phase of the link's goal and for the phase in view. Either can be the whole run. If the
+	 * link's goal is of no kind, it is the last one, and has no target value.
+	 */
 	get #goals() {
-		const text = this.#link?.get('goal'), phase = this.#link?.get('during')
-		const goals = this.#start.goals.map(kind => phase ? {...kind, label: `${kind.label} in phase ${phase}`, prefix: `phase:${phase}.${kind.prefix}`} : kind)
+		const text = this.#link?.get('goal'), inView = this.#link?.get('during') ?? ''
+		const ofGoal = text ? /^phase:([^.]+)\./.exec(text)?.[1] ?? '' : inView
+		const goals = [...new Set([ofGoal, inView])].flatMap(phase =>
+			this.#start.goals.map(kind => phase ? {...kind, label: `${kind.label} in phase ${phase}`, prefix: `phase:${phase}.${kind.prefix}`} : kind))
 		return text && goals.every(kind => targetIn(text, kind) === '') ? [...goals, {label: text, prefix: '', suffix: ''}] : goals
 	}
 
@@ -102,7 +107,9 @@ export class ExerciseDialog {
 	render() {
 		const link = this.#link
 		if (!link) return undefined
-		const key = exerciseFields.map(name => link.get(name)).join(''), saved = this.#drafts[key], draft = saved ?? this.#draftOf(link)
+		// The draft of a change has the index of its goal, whose meaning depends on the phase in view.
+		const key = link.get('goal') && [...exerciseFields, 'during'].map(name => link.get(name)).join('')
+		const saved = this.#drafts[key], draft = saved ?? this.#draftOf(link)
 		const onsubmit = (/** @type {SubmitEvent} */ event) => {
 			event.preventDefault()
 			const exercise = this.#exerciseOf(link, draft)

@@ -16,7 +16,7 @@ const gap = 0.8
 const maxDistinctRequests = 100
 
 /** The states in the order in which they are drawn. */
-const states = /** @type {const} */ (['backoff', 'wait', 'unfinished', 'work', 'abort'])
+const states = /** @type {const} */ (['backoff', 'epoch', 'wait', 'unfinished', 'work', 'abort'])
 
 /** @type {WeakMap<Segments, {scale: number, paths: import('../lib/dom.js').VNode[]}>} */
 const drawn = new WeakMap()
@@ -117,17 +117,13 @@ export function timeline(recording, axis, label, {highlight, onSelect, onHover})
 }
 
 /**
- * Reports whether a timeline shows an attempt that the end of its run cut short.
- * @param {import('./runs.js').Run} run
- */
-export const showsUnfinished = ({recording, axis}) => recording && axis && recording.timeline.unfinished.some(([, start]) => start < ticksShown(recording, axis))
-
-/**
  * @param {import('./api.js').Plan} plan
- * @param {boolean} hasUnfinished
+ * @param {import('./runs.js').Run[]} runs
  * @param {boolean} withChart
  */
-export function legend({rows, chart}, hasUnfinished, withChart) {
+export function legend({rows, chart}, runs, withChart) {
+	const isShown = (/** @type {typeof states[number]} */ state) =>
+		runs.some(({recording, axis}) => recording && axis && recording.timeline[state].some(([, start]) => start < ticksShown(recording, axis)))
 	const entry = (/** @type {typeof states[number]} */ state, /** @type {string} */ text) =>
 		h('li', {}, h('svg', {'aria-hidden': true}, h('path', {class: state, d: 'M0 5h22'})), text)
 	return h('ul', {class: 'legend', 'aria-label': 'Legend'},
@@ -136,7 +132,8 @@ export function legend({rows, chart}, hasUnfinished, withChart) {
 		entry('abort', 'work that aborts'),
 		entry('wait', 'waiting for another transaction'),
 		entry('backoff', 'backoff (pause before a retry)'),
-		hasUnfinished && entry('unfinished', 'unfinished'),
+		isShown('epoch') && entry('epoch', 'waiting for the end of an epoch'),
+		isShown('unfinished') && entry('unfinished', 'unfinished'),
 		withChart && chart.link && h('li', {class: 'push wide'}, h('a', {href: `#${chart.link}`}, `${chart.text} →`)),
 	)
 }

@@ -21,7 +21,7 @@ import {Selection} from './selection.js'
 import {SequencesDialog} from './sequences.js'
 import {slider} from './slider.js'
 import {ComparisonState} from './state.js'
-import {legend, showsUnfinished} from './timeline.js'
+import {legend} from './timeline.js'
 import {Tour} from './tour.js'
 
 /**
@@ -217,7 +217,7 @@ class WatchView {
 			this.#answer(),
 			scores(context),
 			h('div', {class: 'runs', 'data-count': runs.length}, runs.map(run => card(run, context))),
-			legend(plan, runs.some(showsUnfinished), !tour.active),
+			legend(plan, runs, !tour.active),
 			definitions(context.metrics, plan.during),
 			!tour.active && details(state.current?.summary, plan.chart, this.#actions(), plan.exercise ? (this.#exerciseStart ?? state.base).href : '#view=watch'),
 			this.#dialogs(),
