@@ -5,11 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/charts"
-	"interleave/reports/render/suggest"
 	"interleave/reports/render/tunetext"
 	"interleave/sim/spec"
 )
@@ -23,8 +21,8 @@ func bestAtEight(r *spec.Run, result *reports.Result) {
 
 func TestAnswer(t *testing.T) {
 	for flags, want := range map[string]string{
-		"":           "for `OCC`; after tuning, `OCC` leads `2PL` by ",
-		" --ops 2,4": "in 2 of 4 searches; after tuning, `OCC` leads in every scenario.",
+		"":           "Use `OCC` with mpl=8. Tuning improves its throughput by 100.0%. It leads `2PL` by ",
+		" --ops 2,4": "Use `OCC` with mpl=8 in every scenario.",
 	} {
 		report, _ := tuned(t, "--protocol 2pl,occ"+flags, Options{Budget: 40, Vary: []string{"mpl=4,8"}}, bestAtEight)
 		a := tunetext.Answer(report, nil)
@@ -64,7 +62,7 @@ func TestOneSettingHasACurve(t *testing.T) {
 func TestEachScenarioStatesItsLead(t *testing.T) {
 	for protocols, want := range map[string]int{"occ": 0, "2pl,occ": 2} {
 		report, _ := tuned(t, "--ops 2,4 --protocol "+protocols, Options{Budget: 40, Vary: []string{"mpl=4,8"}}, bestAtEight)
-		if text := tunetext.Text(report, layout.Styler{}, layout.ScreenWidth, suggest.Program{}); strings.Count(text, "After tuning, occ leads 2pl by") != want {
+		if text := textOf(report); strings.Count(text, "It leads 2pl by") != want || strings.Count(text, "recommended") != want {
 			t.Errorf("want %d leads in:\n%s", want, text)
 		}
 	}

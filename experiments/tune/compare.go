@@ -40,8 +40,8 @@ func (s *tuning) variantOn(seeds int, p racing.Point, m metric.Metric) *rank.Var
 
 // assess sets the change, status and reason of b, at the error rate alpha. It returns the caveats of the winner and of
 // the default.
-func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float64) finding.Caveats {
-	o := s.outcome
+func (s *tuning) assess(b *tunereport.Best, g *goal, alpha float64) finding.Caveats {
+	o, objective := s.outcome, g.metrics[0]
 	tuned, base := s.variant(o.Winner.Point, objective), s.variant(o.Default.Point, objective)
 	pair := tuned.Versus(base, alpha)
 	measured, changed := o.Default.Rejected == "" && o.Winner.Rejected == "", b.Tuned.Settings != ""
@@ -71,8 +71,38 @@ func (s *tuning) assess(b *tunereport.Best, objective metric.Metric, alpha float
 		b.Status, b.Reason = tunereport.NotSignificant, tunereport.TradeOff
 	default:
 		b.Status, b.Reason = tunereport.NotSignificant, reasons[pair.Outcome]
+		if m := g.gain(tuned.Runs, base.Runs, alpha); measured && m != nil && *m != objective {
+			b.TieBreak = m.String()
+		}
 	}
 	return pair.Caveats
+}
+
+// gain returns the metric by which the runs x are preferable to the runs y, or nil if they are not. The objective
+// decides. If it ties, the constrained metrics decide in their order.
+func (g *goal) gain(x, y []*reports.Result, alpha float64) *metric.Metric {
+	criteria := []metric.Metric{g.metrics[0]}
+	for _, k := range g.constraints[:g.given] {
+		criteria = append(criteria, g.metrics[k.Metric])
+	}
+	for _, m := range criteria {
+		v, o := rank.NewVariant("x", rank.ByMetric(m), x), rank.NewVariant("y", rank.ByMetric(m), y)
+		if preferable(v, o, alpha) {
+			return &m
+		}
+		if preferable(o, v, alpha) {
+			return nil
+		}
+	}
+	return nil
+}
+
+// preferable reports whether v has a better value than o, by a margin that is neither negligible nor within the noise.
+// If the runs allow no test, the means decide.
+func preferable(v, o *rank.Variant, alpha float64) bool {
+	better := float64(v.By.Metric().Better)*(v.Value.Mean-o.Value.Mean) > 0
+	difference := stats.Interval(v.Minus(o, alpha))
+	return better && v.Differs(o) && (!v.Value.Known() || !o.Value.Known() || tunereport.ExcludesZero(difference))
 }
 
 // longerWaits returns the trade-offs by which the winner lowers a constrained metric.
@@ -139,7 +169,8 @@ func (s *tuning) withholds(g *goal, p racing.Point, i int) bool {
 
 // significant reports whether a point meets or misses constraint i by more than noise.
 func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
-	k, reference, check := g.constraints[i], s.outcome.References[i], point.Checks[i]
+	k, check := g.constraints[i], point.Checks[i]
+	holder, reference := s.reference(i)
 	if k.Metric == len(g.metrics) { // the safeguard on lost requests, which is reported only if it is missed
 		_, found := s.variant(point.Point, g.metrics[0]).OtherWork(s.variant(reference, g.metrics[0]))
 		return found
@@ -148,7 +179,7 @@ func (s *tuning) significant(g *goal, point *racing.Measured, i int) bool {
 	v := s.variant(point.Point, m)
 	value, bound := v.Value, check.Bound
 	if reference != nil {
-		if ratio, _ := v.RatioTo(s.variant(reference, m)); ratio.Known() {
+		if ratio, _ := v.RatioTo(holder.variant(reference, m)); ratio.Known() {
 			value, bound = ratio, k.Factor
 		}
 	}
@@ -188,37 +219,4 @@ func (s *tuning) effect(g *goal, e racing.Effect, alpha float64) tunereport.Effe
 		}
 	}
 	return effect
-}
-
-// addLead compares the tuned protocols of a scenario that meet the constraints. Because the data choose the two best,
-// their confidence interval is corrected for every pair in the report.
-func (p *Plan) addLead(r *tunereport.Report, scenario string) {
-	var field rank.Configuration
-	for i, s := range p.searches {
-		switch {
-		case s.scenario != scenario:
-		case r.Best[i].ChoiceIsUnproven(): // it may be the best
-			return
-		case r.Best[i].Status.Acceptable():
-			field.Variants = append(field.Variants, *s.variant(s.outcome.Winner.Point, p.goal.metrics[0]))
-		}
-	}
-	scenarios, pairs := r.Scenarios(), 0
-	for _, searches := range scenarios {
-		pairs += len(searches) * (len(searches) - 1) / 2
-	}
-	r.AddCaveats(scenario, field.Standing().Caveats(len(scenarios)))
-	best := field.Contenders()
-	if len(best) < 2 {
-		return
-	}
-	pair := best[0].Versus(&best[1], rank.Alpha/float64(pairs))
-	if pair.Outcome == rank.Unlike || pair.Outcome == rank.Withheld || !best[0].Supported() || pair.Outcome == rank.Unranked {
-		return
-	}
-	difference := stats.Interval(pair.Difference)
-	r.Leads = append(r.Leads, tunereport.Lead{
-		Scenario: scenario, First: best[0].Name, Second: best[1].Name,
-		Difference: difference, Significant: tunereport.ExcludesZero(difference), Reason: reasons[pair.Outcome],
-	})
 }

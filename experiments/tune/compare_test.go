@@ -67,12 +67,12 @@ func TestGainsFollowTheRulesOfARanking(t *testing.T) {
 		text, caveat string
 	}{
 		{"a gain of 3%", "", func(r *reports.Result) { r.Latency.P99NS = 97e6 }, tunereport.Improved, "improved", ""},
-		{"a gain of 1%", "", func(r *reports.Result) { r.Latency.P99NS = 99e6 }, tunereport.Unchanged, "default is best", ""},
+		{"a gain of 1%", "", func(r *reports.Result) { r.Latency.P99NS = 99e6 }, tunereport.Unchanged, "default kept", ""},
 		{"a gain of 1% on the fresh seeds", "", func(r *reports.Result) {
 			if r.Settings().Seed < 1100 {
 				r.Latency.P99NS = 99e6
 			}
-		}, tunereport.NotSignificant, "negligible", ""},
+		}, tunereport.Unchanged, "default kept", ""},
 		{"few rollbacks", "", rollBack(1), tunereport.Improved, "improved", ""},
 		{"rollbacks", "", rollBack(100), tunereport.NotSignificant, "not comparable", "Rollbacks: "},
 		{"a missing class", "", func(r *reports.Result) { r.Classes[1].Committed = 0 }, tunereport.NotSignificant, "not comparable", "No commits: "},

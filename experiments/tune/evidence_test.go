@@ -30,7 +30,7 @@ func TestDefaultMissesWithinTheNoise(t *testing.T) {
 	}{
 		{0, tunereport.Feasible, "Default: missed (101 ms, bound 100 ms)"},
 		{10, tunereport.NotSignificant, "Default: missed, within the noise (101 ms, bound 100 ms)"},
-		{10, tunereport.NotSignificant, "default may be feasible"},
+		{10, tunereport.NotSignificant, "better p99 latency"},
 	} {
 		o := Options{Budget: 40, Vary: []string{"mpl"}, SubjectTo: []string{"p99 < 100ms"}}
 		report, _ := tuned(t, "--protocol occ", o, func(r *spec.Run, result *reports.Result) {
@@ -51,7 +51,7 @@ func TestDefaultMissesWithinTheNoise(t *testing.T) {
 // each on all fresh seeds.
 func manyEffects(t *testing.T) *tunereport.Report {
 	report, _ := tuned(t, "--protocol 2pl", Options{Budget: 60, Vary: []string{"mpl,backoff,jitter,victim"}}, func(r *spec.Run, result *reports.Result) {
-		result.Committed += uint64(10*strings.Count(r.Command(), "--")) + uint64(r.Seed%3)
+		result.Committed += uint64(50*strings.Count(r.Command(), "--")) + uint64(r.Seed%3)
 	})
 	return report
 }
@@ -59,10 +59,13 @@ func manyEffects(t *testing.T) *tunereport.Report {
 func TestEffectsStateTheirSeeds(t *testing.T) {
 	report := manyEffects(t)
 	b := report.Best[0]
-	if len(b.Effects) == 0 || b.Effects[0].Seeds == 0 || b.Effects[0].Seeds == b.Seeds {
-		t.Fatalf("want effects on fewer than %d seeds: %+v", b.Seeds, b.Effects)
+	const n = 2 // as in a report of an earlier release
+	for i, e := range b.Effects {
+		if e.Seeds != b.Seeds {
+			t.Errorf("want effects on all %d seeds: %+v", b.Seeds, e)
+		}
+		b.Effects[i].Seeds = n
 	}
-	n := b.Effects[0].Seeds
 	var html strings.Builder
 	if err := page.WriteTuning(&html, report); err != nil {
 		t.Fatal(err)
@@ -90,9 +93,10 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 		for _, searches := range report.Scenarios() {
 			summary := tunetext.Answer(report, nil).Tables[0]
 			for i, b := range searches {
-				change, effect := summary.Rows[i].Cells[4].Text, tunetext.EffectText(&report.Metrics[0], &b.Effects[0])
-				if statuses[b.Status]++; b.Status != tunereport.Improved {
-					change = "(" + change + ")"
+				statuses[b.Status]++
+				change, effect := summary.Rows[i].Cells[4].Text, "–"
+				if len(b.Effects) > 0 {
+					effect = tunetext.EffectText(&report.Metrics[0], &b.Effects[0])
 				}
 				if effect != change {
 					t.Errorf("%s is %s, but its only effect is %s: want %s", b.Protocol, b.Status, effect, change)
@@ -100,13 +104,13 @@ func TestOneDifferenceHasOneVerdict(t *testing.T) {
 			}
 		}
 	}
-	if statuses[tunereport.Improved] == 0 || statuses[tunereport.NotSignificant] == 0 {
+	if statuses[tunereport.Improved] == 0 || statuses[tunereport.Unchanged] == 0 {
 		t.Errorf("want both verdicts: %v", statuses)
 	}
 }
 
 func TestNegligibleLeadIsATie(t *testing.T) {
-	for percent, want := range map[uint64]string{1: "and 2pl tie.", 10: "to leads 2pl by"} { // order: independent cases
+	for percent, want := range map[uint64]string{1: "Use to with its default settings. It has no clear lead over 2pl.", 10: "It leads 2pl by"} { // order: independent cases
 		report, _ := tuned(t, "--protocol 2pl,to", Options{Budget: 40, Vary: []string{"mpl=4"}}, func(r *spec.Run, result *reports.Result) {
 			if r.Protocol == "to" {
 				result.Committed += result.Committed * percent / 100
@@ -132,7 +136,7 @@ func TestReadReportRestoresTheText(t *testing.T) {
 // Whatever tunereport.Read accepts can be printed and drawn.
 func FuzzReadReport(f *testing.F) {
 	const config = `{"settings":"mpl=2","metrics":{"throughput":{"mean":5,"half_width":1},"p99":{"mean":9,"half_width":2}},"constraints":[{"metric":"p99","value":9}]}`
-	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"caveats":[{"kind":"hidden-group"},{"kind":"new"}],"best":[{"status":"improved","seeds":5,` +
+	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"recommendations":[{"protocol":"x","settings":"a=1","tie_break":"p99"}],"caveats":[{"kind":"hidden-group"},{"kind":"new"}],"best":[{"status":"improved","seeds":5,` +
 		`"default":` + config + `,"tuned":` + config + `,"discarded":` + config + `,"change":{"mean":-1},"failures":[{}],` +
 		`"effects":[{"seeds":2,"corrected_change":{"p99":{"mean":-3,"half_width":1}}}],"explored":[{"means":{"throughput":4,"p99":800}}]}]}`))
 	f.Fuzz(func(t *testing.T, text []byte) {

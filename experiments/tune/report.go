@@ -21,23 +21,27 @@ import (
 
 var unitNames = map[metric.Unit]string{metric.Rate: tunereport.Rate, metric.Time: tunereport.Time, metric.Share: tunereport.Share}
 
+// alpha returns the error rate of the tests within one search, with the Bonferroni correction.
+func (p *Plan) alpha() float64 { return rank.Alpha / float64(len(p.searches)) }
+
 func (p *Plan) report() *tunereport.Report {
 	g := p.goal
 	r := &tunereport.Report{
 		FormatVersion: tunereport.FormatVersion, Version: sim.Version, Objective: g.metrics[0].String(), Budget: p.budget,
 		Constraints: append([]string{}, slices.Compact(slices.Clone(g.texts[:g.given]))...), Safeguards: g.texts[g.given:], Caveats: finding.Caveats{},
+		Recommendations: []tunereport.Recommendation{},
 	}
 	for _, m := range g.metrics {
 		r.Metrics = append(r.Metrics, tunereport.Metric{Name: m.String(), Title: m.Title(), Unit: unitNames[m.Unit], Maximize: m.Better == metric.Higher, Format: m.Format})
 	}
-	alpha := rank.Alpha / float64(len(p.searches)) // the Bonferroni correction
+	alpha := p.alpha()
 	var untuned []*result.Result
 	failed := 0
 	for _, s := range p.searches {
 		untuned = append(untuned, s.freshRuns(s.outcome.Default.Point, s.outcome.Seeds)...)
 		failed += len(s.failures)
 		b := s.report(g, alpha)
-		r.AddCaveats(s.scenario, s.assess(&b, g.metrics[0], alpha))
+		r.AddCaveats(s.scenario, s.assess(&b, g, alpha))
 		r.AddCaveats(s.scenario, s.longerWaits(g))
 		b.Worsened = s.worsened(g)
 		unproven := s.unproven(g.metrics[0])
@@ -50,7 +54,7 @@ func (p *Plan) report() *tunereport.Report {
 	r.Facts = search.Facts(untuned, failed)
 	p.addOwnSettings(r)
 	for _, searches := range r.Scenarios() {
-		p.addLead(r, searches[0].Scenario)
+		p.recommend(r, searches)
 	}
 	return r
 }
@@ -117,7 +121,8 @@ func (s *tuning) configuration(g *goal, m *racing.Measured) tunereport.Configura
 			out.Metric = g.metrics[k.Metric].String()
 		}
 		if k.Of == racing.OfBest {
-			out.BestCommand = s.command(s.outcome.References[i])
+			holder, best := s.reference(i)
+			out.BestCommand = holder.command(best)
 		}
 		c.Checks = append(c.Checks, out)
 	}

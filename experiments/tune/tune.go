@@ -1,5 +1,5 @@
-// Package tune finds the best settings of each protocol for a workload. It turns a spec into
-// searches of package racing, and their outcomes into a report.
+// Package tune recommends a protocol and its settings for a workload. It turns a spec into a
+// search of package racing for each protocol, and their outcomes into a report.
 //
 //	Spec, Options ─ New ─► Plan ─ Run ─► tunereport.Report
 //
@@ -23,7 +23,8 @@
 //
 // A small budget has a single seed in place of the races, and gives the climb a larger share. A measurement that proves
 // too short is repeated with longer windows, at most twice. If it rejects the winner, the runner-up is measured instead.
-// These repeats do not count against the budget.
+// These repeats do not count against the budget. Nor does the budget limit the runs that measure the effects, since they
+// decide which settings return to their defaults.
 package tune
 
 import (
@@ -86,6 +87,9 @@ type tuning struct {
 	results     map[string]*reports.Result // of the fresh seeds, by freshKey
 	failures    []tunereport.Failure
 	growing     map[string]steady.State // by point, that of its most conclusive run with a growing backlog
+	rivals      []*tuning               // the searches of its scenario, including itself
+	offers      []racing.Measured       // its best points for relative bounds, in the order in which it shared them
+	holders     map[int]*tuning         // by constraint, the search that has the best value of a relative bound
 }
 
 // Expand returns the runs of s, one for each search. It refuses an oversized sweep without
@@ -128,7 +132,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		if err := search.CheckMetrics(&r, g.metrics...); err != nil {
 			return nil, err
 		}
-		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}, growing: map[string]steady.State{}}
+		one := &tuning{scenario: scenarioOf(row), results: map[string]*reports.Result{}, growing: map[string]steady.State{}, holders: map[int]*tuning{}}
 		one.parts = designOf(s, row)
 		r = r.Clone()
 		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
@@ -137,6 +141,9 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 			return nil, err
 		}
 		p.searches = append(p.searches, one)
+	}
+	for _, one := range p.searches {
+		one.rivals = slices.DeleteFunc(slices.Clone(p.searches), func(o *tuning) bool { return o.scenario != one.scenario })
 	}
 	return p, nil
 }
@@ -157,7 +164,7 @@ func scenarioOf(row search.Row) string {
 	return strings.Join(swept, ", ")
 }
 
-// Budget returns the most runs that Run executes, apart from the repeats of runs that prove too short.
+// Budget returns the most runs that Run executes, apart from those that the package comment exempts.
 func (p *Plan) Budget() int { return p.budget * len(p.searches) }
 
 // seed maps the seeds of a search into a block of its own for each value of --seed.
@@ -174,7 +181,7 @@ func (s *tuning) runOf(t racing.Trial) spec.Run {
 }
 
 // jobsOf returns the jobs of a batch of trials. A batch that starts to measure the default on fresh seeds also has the
-// winner, and one of the two is recommended: their first seed is replayed on hashicorp/raft.
+// search's choice. The first seed of both is replayed on hashicorp/raft.
 func (s *tuning) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
 	first := racing.Seed{Stage: racing.Fresh}
 	at := slices.IndexFunc(trials, func(t racing.Trial) bool { return t.Seed == first && len(s.Changed(t.Point)) == 0 })
@@ -204,24 +211,27 @@ func (p *Plan) Run(execute search.Executor) (*tunereport.Report, error) {
 	return p.report(), nil
 }
 
-// RunPart executes the searches of a part in lockstep, so that each batch has the runs of all of them. The searches
-// must be independent: the runs of one never depend on the results of another.
+// RunPart executes the searches of a part in lockstep, so that each batch has the runs of all of them.
 func (p *Plan) RunPart(execute search.Executor, part search.Part) error {
 	searches := search.Select(part, p.searches)
+	if p.goal.references() > 0 { // The searches of a scenario share their bounds, so one part must have them all.
+		firsts := search.Select(part, slices.DeleteFunc(slices.Clone(p.searches), func(s *tuning) bool { return s != s.rivals[0] }))
+		searches = slices.DeleteFunc(slices.Clone(p.searches), func(s *tuning) bool { return !slices.Contains(firsts, s.rivals[0]) })
+	}
 	steps := make([]stepper, len(searches))
 	for i, s := range searches {
 		var stop func()
 		steps[i].next, stop = iter.Pull(p.batches(s, &steps[i].samples))
 		defer stop()
 	}
-	for {
+	for slices.ContainsFunc(searches, func(s *tuning) bool { return s.outcome == nil }) {
 		var jobs []pool.Job
 		for i, s := range searches {
 			steps[i].trials, _ = steps[i].next()
 			jobs = append(jobs, s.jobsOf(steps[i].trials)...)
 		}
-		if len(jobs) == 0 {
-			return nil
+		if len(jobs) == 0 { // Each search has ended, or has waited for another.
+			continue
 		}
 		results, err := execute(fmt.Sprintf("tuning (budget of %d runs)", p.budget*len(searches)), jobs)
 		if err != nil {
@@ -235,6 +245,7 @@ func (p *Plan) RunPart(execute search.Executor, part search.Part) error {
 			}
 		}
 	}
+	return nil
 }
 
 // stepper is a search that is suspended until its trials have samples.
@@ -253,7 +264,13 @@ func (p *Plan) batches(s *tuning, samples *[]racing.Sample) iter.Seq[[]racing.Tr
 			return needsLongerRuns(steady.Of(s.freshRuns(point, seeds)...))
 		},
 	}
+	problem.Gains = func(point, over racing.Point, seeds int) bool {
+		return p.goal.gain(s.freshRuns(point, seeds), s.freshRuns(over, seeds), p.alpha()) != nil
+	}
 	return func(yield func([]racing.Trial) bool) {
+		problem.Rival = func(constraint int, own racing.Measured) (float64, bool) {
+			return s.share(p.goal, constraint, own, func() bool { return yield(nil) })
+		}
 		s.outcome, _ = racing.Run(problem, func(trials []racing.Trial) ([]racing.Sample, error) {
 			if !yield(trials) {
 				return nil, errors.New("stopped") // Run has an error of its own to return

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/experiments/search"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/internal/testutil/suite"
 	"interleave/reports"
@@ -60,10 +61,19 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 		t.Fatal(err)
 	}
 	var all []spec.Run
-	report, err := plan.Run(func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
+	report, err := plan.Run(executorOf(model, &all))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return report, all
+}
+
+// executorOf returns an executor of a model, which appends every run to all.
+func executorOf(model func(*spec.Run, *reports.Result), all *[]spec.Run) search.Executor {
+	return func(_ string, jobs []pool.Job) (results []*reports.Result, _ error) {
 		for _, job := range jobs {
 			r := job.Spec
-			all = append(all, r)
+			*all = append(*all, r)
 			res := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: result.Latency{Count: 1000, P99NS: 1e8}}
 			res.RaftModel = job.Mode == pool.OnModel
 			res.Spec, _ = r.MarshalJSON()
@@ -76,11 +86,7 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 			results = append(results, res)
 		}
 		return results, nil
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
-	return report, all
 }
 
 func TestRegisteredProtocolIsTunedAtItsIsolationLevel(t *testing.T) {
@@ -284,7 +290,7 @@ func TestOnlyLikeIsComparedWithLike(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--protocol 2pl,occ":        "occ",
 		"--protocol 2pl,occ,si":     "occ", // si is fastest, but weaker
-		"--protocol 2pl,2pl-nowait": "",    // it loses requests
+		"--protocol 2pl,2pl-nowait": "2pl", // the other loses requests
 		"--protocol si,rc":          "rc",  // with a caveat, as in simulate run
 	} {
 		report, _ := tuned(t, flags, Options{Minimize: "p99", Budget: 40}, func(r *spec.Run, result *reports.Result) {
@@ -293,12 +299,8 @@ func TestOnlyLikeIsComparedWithLike(t *testing.T) {
 				result.GivenUp = 9000
 			}
 		})
-		got := ""
-		if len(report.Leads) > 0 {
-			got = report.Leads[0].First
-		}
-		if got != want {
-			t.Errorf("%s: %q leads, want %q", flags, got, want)
+		if got := report.RecommendationIn("").Protocol; got != want || (len(report.Leads) == 0) != (want == "2pl") {
+			t.Errorf("%s: %q is recommended with the leads %v, want %q", flags, got, report.Leads, want)
 		}
 	}
 }

@@ -91,7 +91,7 @@ func TestExperimentAssignment(t *testing.T) {
 	const small = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	p.Resize(390, 664)
 	openExperiment(p, "command=tune&protocol=occ&vary=backoff,backoff-max&budget=40"+small, "simulate tune")
-	p.Wait(shows("h1", "Tuning") + " && document.documentElement.scrollWidth <= innerWidth")
+	p.Wait(shows("h1", "Use ") + " && document.documentElement.scrollWidth <= innerWidth")
 	audit(t, p)
 	cli.expectDownloads(p, "--figures . --html report.html", "tuned-throughput.csv", "tuned-throughput.pdf", "report.html")
 

@@ -327,7 +327,7 @@ func TestFailedRun(t *testing.T) {
 func TestSearches(t *testing.T) {
 	const settings = "&distribution=uniform&keys=10&ops=2&clients=6&replication=none&requests=30&warmup=0s"
 	for link, want := range map[string]string{
-		"command=tune&protocol=occ&vary=backoff&budget=40":  "Tuning improves the throughput by ",
+		"command=tune&protocol=occ&vary=backoff&budget=40":  "Use `OCC` with “",
 		"command=sensitivity&protocol=2pl,occ&vary=clients": "`OCC` overtakes `2PL` with “",
 	} {
 		c, first, last := run(t, link+settings)

@@ -54,3 +54,17 @@ func TestTuneFindsWhatLongRunsFind(t *testing.T) {
 		}
 	}
 }
+
+// Both 2pl-waitdie and 2pl-woundwait starve no request, at about 1,700/s. The others stay below 90% of that.
+func TestTuneRecommendsOneConfiguration(t *testing.T) {
+	const line = `tune --protocol 2pl,2pl-waitdie,2pl-woundwait,2pl-nowait --classes "short:9:ops=2;long:1:ops=20" --distribution zipfian ` +
+		`--theta 0.9 --minimize long.starved --subject-to "throughput >= 90%" --vary backoff --vary retry --budget 80 --format json`
+	out, errs, code := command(sim.Run, "", words(t, line+onQuorum)...)
+	report, err := tunereport.Read([]byte(out))
+	if err != nil || code != exitOK {
+		t.Fatalf("exit %d, %v: %s", code, err, errs)
+	}
+	if c := report.RecommendationIn(""); c.Protocol != "2pl-woundwait" || c.Settings != "" || report.Best[0].Status.Acceptable() {
+		t.Errorf("got %+v, and 2pl is %s", c, report.Best[0].Status)
+	}
+}

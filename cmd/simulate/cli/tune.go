@@ -26,14 +26,14 @@ func newTuneCommand(env *environment) *cobra.Command {
 	cmd := &tuneCommand{searchCommand: searchCommand{env: env}, options: tune.Options{Budget: tune.DefaultBudget}}
 	c := &cobra.Command{
 		Use:   "tune",
-		Short: "Find the best settings of each protocol for a workload",
+		Short: "Find the best protocol and settings for a workload",
 		Long: `Search each protocol's parameters, the commit protocol, the write and read
 paths, the retry policy, the backoff and the multiprogramming level, then
-measure the winner against the default on fresh seeds. The workload, the
+measure the winners on fresh seeds and recommend one. The workload, the
 hardware and the isolation level never vary.
 
 All settings of simulate run apply, and stay fixed if given. A list of values
-makes one search for each. The exit code is 1 if a search finds no stable
+makes one search for each. The exit code is 1 if no protocol has a stable
 configuration that meets the constraints.`,
 		Example: `  simulate tune --protocol 2pl,to,occ --distribution zipfian
   simulate tune --protocol 2pl,occ --distribution zipfian \
@@ -45,10 +45,10 @@ configuration that meets the constraints.`,
 	cmd.settings.define(c, "subject-to")
 	textVar(c, &cmd.options.Maximize, "maximize", "a metric, such as throughput", "`metric` to maximize, overall or as CLASS.METRIC (default: throughput, or goodput with a deadline)")
 	textVar(c, &cmd.options.Minimize, "minimize", "a metric, such as p99 or long.starved", "`metric` to minimize, such as p99 or long.starved")
-	c.Flags().StringArrayVar(&cmd.options.SubjectTo, "subject-to", nil, "`constraint`, absolute (\"p99 < 50ms\") or relative to the protocol's best (\"throughput >= 90%\"); may be repeated")
+	c.Flags().StringArrayVar(&cmd.options.SubjectTo, "subject-to", nil, "`constraint`, absolute (\"p99 < 50ms\") or relative to the best of all protocols (\"throughput >= 90%\"); may be repeated")
 	markMetricFlags(c, "maximize", "minimize", "subject-to")
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
-	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "maximum number of runs of each search, not counting longer repeats of runs that prove too short")
+	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "number of runs of each search; more follow if runs prove too short, or the winner has many settings to test")
 	cmd.define(c)
 	cmd.files.define(c)
 	return c
@@ -87,7 +87,7 @@ func planTuning(env *environment, settings *settingsFlags, options *tune.Options
 func tuningResult(r *tunereport.Report) *searchResult {
 	return &searchResult{
 		failed:       r.Failed(),
-		inconclusive: slices.ContainsFunc(r.Best, func(b tunereport.Best) bool { return b.Status == tunereport.Inconclusive }),
+		inconclusive: slices.ContainsFunc(r.Scenarios(), func(searches []*tunereport.Best) bool { return len(tunereport.Contenders(searches)) == 0 }),
 		text: func(env *environment, _ bool) string {
 			return tunetext.Text(r, styler, env.terminal.width, env.program.invocation)
 		},

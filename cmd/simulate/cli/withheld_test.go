@@ -48,7 +48,7 @@ var positiveAnswers = []positiveAnswer{
 		name: "peak", line: "run --protocol 2pl-nowait --distribution zipfian --keys 20 --ops 2 --replication none --requests 300 --warmup 20ms --clients peak --seed SEED --subject-to p99<5ms",
 		words: `% +1\.00×|"shape": "bounded"`, slow: true,
 	},
-	{name: "gain", line: "tune" + rivals + "--vary commit,write-path --budget 40", words: gainWords + `| leads \S+ by`, slow: true},
+	{name: "gain", line: "tune" + rivals + "--vary commit,write-path --budget 40", words: gainWords + `| leads \S+ by|Use \S+ with`, slow: true},
 	{name: "gain in latency", line: "tune --protocol 2pl" + lightLoad + "--vary commit --budget 40 --rate 500 --minimize p50", words: gainWords, ofLatency: true, slow: true},
 	{
 		name: "constraint", line: "tune --protocol 2pl" + lightLoad + "--vary mpl=4,8 --budget 40 --rate 500 --subject-to p99<1s",

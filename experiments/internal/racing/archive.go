@@ -1,6 +1,7 @@
 package racing
 
 import (
+	"math"
 	"slices"
 
 	"interleave/internal/kernel/rng"
@@ -17,11 +18,12 @@ type search struct {
 	base            *candidate       // the default
 	runnerUp        *candidate       // of the latest climb; it may be nil
 	references      []*candidate     // by constraint; nil for Absolute, and for OfBest before its search
+	rivals          map[int]float64  // by constraint, the value from Problem.Rival that replaces that of the reference
 	seeds           [Fresh + 1]int   // used so far, by stage
 	lengths         map[Seed]float64 // of the trials of each used seed
 	screeningLength float64          // of the next race
-	spent           int              // trials, without the repeats of the confirmation
-	repeats         int              // trials of those repeats
+	spent           int              // trials that count against the budget
+	unbudgeted      int              // the other trials
 	retests         int
 	err             error // once set, nothing more is evaluated
 }
@@ -95,6 +97,16 @@ func (s *search) evaluateBatch(trials []Trial, limit int) bool {
 		}
 		c.samples[t.Seed] = samples[i]
 	}
+	return true
+}
+
+// evaluateUnbudgeted evaluates trials that do not count against the budget. It reports whether the evaluator succeeded.
+func (s *search) evaluateUnbudgeted(trials []Trial) bool {
+	if !s.evaluateBatch(trials, math.MaxInt) {
+		return false
+	}
+	s.spent -= len(trials)
+	s.unbudgeted += len(trials)
 	return true
 }
 

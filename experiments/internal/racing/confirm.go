@@ -11,8 +11,8 @@ import (
 // derives confidence intervals from the trials on those seeds.
 type Outcome struct {
 	Default, Winner Measured
-	// Discarded is the search's choice if the default replaced it as Winner, because on fresh
-	// seeds the default met the constraints and the choice did not, or did worse.
+	// Discarded is the search's choice if it lost on the fresh seeds: it gained nothing over the
+	// default, or it missed a constraint that Winner meets.
 	Discarded  *Measured
 	References []Point // by constraint; nil for Absolute
 	Effects    []Effect
@@ -45,7 +45,7 @@ func (m *Measured) Feasible() bool {
 type Effect struct {
 	Dimension int
 	Point     Point  // the winner with that setting reset
-	Seeds     int    // 0: not measured, because that point is invalid or the budget is spent
+	Seeds     int    // 0: not measured, because that point is invalid
 	Rejected  string // of that point
 }
 
@@ -83,20 +83,24 @@ func (s *search) confirm(winner *candidate, seeds []Seed) *Outcome {
 	s.lengthen(measured, seeds)
 	winner = s.replace(winner, seeds, planned)
 	o.Length = s.lengths[seeds[0]]
-	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)
-	worse := s.Sign*(o.Winner.Means[0]-o.Default.Means[0]) < 0
-	if choice := o.Winner; o.Default.Feasible() && (worse || !choice.Feasible()) {
-		o.Discarded, o.Winner, winner = &choice, o.Default, s.base
+	for i, k := range s.Constraints {
+		if k.Of == OfBest { // The default or the winner may prove better than the reference.
+			field := []*candidate{s.references[i], s.base, winner}
+			s.setReference(i, s.rank(field, goal{k.Metric, k.Sign, nil}, seeds, 0)[0], seeds)
+		}
+	}
+	choice := s.measured(winner, seeds)
+	settled, effects := s.settle(winner, seeds)
+	o.Default, o.Winner, o.Effects = s.measured(s.base, seeds), s.measured(settled, seeds), effects
+	if settled != winner && (settled == s.base || !choice.Feasible()) {
+		o.Discarded = &choice
 	}
 	for _, reference := range s.references {
 		if o.References = append(o.References, nil); reference != nil {
 			o.References[len(o.References)-1] = reference.point
 		}
 	}
-	if o.Winner.Rejected == "" {
-		o.Effects = s.ablate(winner, seeds)
-	}
-	o.Trials = s.spent + s.repeats
+	o.Trials = s.spent + s.unbudgeted
 	return o
 }
 
@@ -111,31 +115,6 @@ func (s *search) measured(c *candidate, seeds []Seed) Measured {
 		m.Checks = append(m.Checks, Check{bound, k.Holds(slack)})
 	}
 	return m
-}
-
-// ablate resets each changed setting of the winner in turn, on as many of the seeds as the budget
-// allows.
-func (s *search) ablate(winner *candidate, seeds []Seed) []Effect {
-	const fewestSeeds = 2
-	var effects []Effect
-	var variants []*candidate // nil where invalid
-	for _, d := range s.Space.Changed(winner.point) {
-		effects, variants = append(effects, Effect{Dimension: d}), append(variants, nil)
-		if p, valid := s.Space.reverted(winner.point, d); valid {
-			variants[len(variants)-1] = s.candidate(p)
-		}
-	}
-	for !s.measure(variants, seeds, s.Budget) {
-		if seeds = seeds[:len(seeds)-1]; len(seeds) < fewestSeeds {
-			return effects
-		}
-	}
-	for i, c := range variants {
-		if c != nil {
-			effects[i] = Effect{Dimension: effects[i].Dimension, Point: c.point, Seeds: len(seeds), Rejected: c.rejection(seeds)}
-		}
-	}
-	return effects
 }
 
 func (s *search) explored() []Explored {

@@ -2,7 +2,6 @@ package racing
 
 import (
 	"maps"
-	"math"
 	"slices"
 )
 
@@ -110,12 +109,7 @@ func (s *search) repeat(candidates []*candidate, seeds []Seed, length float64, t
 			trials = append(trials, Trial{c.point, seed, length})
 		}
 	}
-	if !s.evaluateBatch(trials, math.MaxInt) {
-		return false
-	}
-	s.spent -= len(trials)
-	s.repeats += len(trials)
-	return true
+	return s.evaluateUnbudgeted(trials)
 }
 
 // replace returns the runner-up if the confirmation has rejected the winner, and otherwise the winner. It then starts

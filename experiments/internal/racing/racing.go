@@ -31,14 +31,21 @@ type Problem struct {
 	Space       Space
 	Sign        float64 // 1 to maximize the objective, -1 to minimize it
 	Constraints []Constraint
-	// Budget is a number of trials, and at least MinBudget. It includes the confirmation and the ablation, but not the
-	// repeats of a confirmation that proves too short, or that rejects the winner.
+	// Budget is a number of trials, and at least MinBudget. It includes the confirmation, but not its repeats if it
+	// proves too short or rejects the winner. It has a share for the ablation, which takes more if it needs to.
 	Budget  int
 	Seed    rng.Seed
 	Lengths Lengths
 	// TooShort reports whether the trials of a point on the first so many fresh seeds need to be longer. It is called
 	// only if Lengths.Limit is set.
 	TooShort func(p Point, seeds int) bool
+	// Gains reports whether the trials on the first so many fresh seeds show that one point is preferable to another.
+	// Both meet the constraints.
+	Gains func(p, over Point, seeds int) bool
+	// Rival, if set, lets several searches share the bound of a constraint of kind OfBest. It takes this search's best
+	// point for the constraint, and returns the value to use instead, if there is one. It is called twice for each such
+	// constraint: before the main search, and on the fresh seeds.
+	Rival func(constraint int, own Measured) (best float64, found bool)
 }
 
 // MinBudget returns the smallest budget for a number of constraints of kind OfBest.
@@ -60,7 +67,7 @@ type Reference int
 // The references.
 const (
 	Absolute  Reference = iota // none
-	OfBest                     // the best point for the constraint's metric, found by a search of its own
+	OfBest                     // the best point for the constraint's metric, found by a search of its own; see also Problem.Rival
 	OfDefault                  // the default; these constraints also bind the searches for OfBest
 )
 
@@ -73,7 +80,7 @@ const (
 	Screening              // selects among many candidates
 	Final                  // selects among the last few candidates
 	Soak                   // a single long trial, which only decides whether a point is acceptable
-	Fresh                  // measures; never selects among candidates
+	Fresh                  // measures, and decides which settings of the winner to keep
 )
 
 // Seed names a random seed. Different stages must map to different seeds.
@@ -108,7 +115,7 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 	s := &search{Problem: p, evaluate: evaluate, random: p.Seed.Stream("racing"), byKey: map[string]*candidate{}, lengths: map[Seed]float64{}}
 	s.screeningLength, s.Lengths.Longest = cmp.Or(p.Lengths.Shortest, 1), cmp.Or(p.Lengths.Longest, 1)
 	s.base = s.candidate(p.Space.Default())
-	s.references = make([]*candidate, len(p.Constraints))
+	s.references, s.rivals = make([]*candidate, len(p.Constraints)), map[int]float64{}
 	var relative []int
 	var guards []int
 	for i, c := range p.Constraints {
@@ -132,7 +139,11 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		c := p.Constraints[i]
 		// The main search gets the largest share, although it also inherits these samples.
 		share := limit * 4 * (n + 1) / (5 * (len(relative) + 1))
-		s.references[i], _ = s.optimize(goal{c.Metric, c.Sign, guards}, share)
+		best, _ := s.optimize(goal{c.Metric, c.Sign, guards}, share)
+		if len(best.seeds) == 0 { // There was nothing to vary, but other searches may need the value.
+			s.measure([]*candidate{best}, s.newSeeds(Final, raceSeeds, 1), limit)
+		}
+		s.setReference(i, best, best.seeds)
 	}
 	main := goal{0, p.Sign, nil}
 	for i := range p.Constraints {
@@ -148,6 +159,18 @@ func Run(p Problem, evaluate Evaluator) (*Outcome, error) {
 		return nil, s.err
 	}
 	return o, nil
+}
+
+// setReference makes the bound of constraint i relative to c, or to the best value of a rival search.
+func (s *search) setReference(i int, c *candidate, seeds []Seed) {
+	s.references[i] = c
+	delete(s.rivals, i)
+	if s.Rival == nil || s.err != nil {
+		return
+	}
+	if best, found := s.Rival(i, s.measured(c, seeds)); found {
+		s.rivals[i] = best
+	}
 }
 
 func freshSeeds(budget int) int { return min(max(budget/25, 5), 30) }

@@ -30,14 +30,25 @@ func noise(search int, t Trial) float64 {
 	return rng.Normal(rng.Seed(search).Stream(fmt.Sprint(t)).Uint64())
 }
 
-// run checks what every search owes its evaluator: no repeated trial, none beyond the budget,
-// one length for each seed unless the confirmation is lengthened, short trials only in screening, and other work beside the longest trial.
+// run checks what every search owes its evaluator: no repeated trial, none beyond the budget before the ablation,
+// one length for each seed unless the confirmation is lengthened, short trials only in screening, and other work beside the first soak trial.
+// A gain is a significant one in the objective, by a paired t-test.
 func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 	t.Helper()
 	seen, budgeted, lengths := map[string]bool{}, map[string]bool{}, map[Seed]float64{}
-	trialCount := 0
+	trialCount, confirmed := 0, false
+	objective := map[string]float64{} // by point and seed
+	p.Gains = func(point, over Point, seeds int) bool {
+		var gains []float64
+		for index := range seeds {
+			seed := Seed{Fresh, index}
+			gains = append(gains, p.Sign*(objective[fmt.Sprint(point, seed)]-objective[fmt.Sprint(over, seed)]))
+		}
+		gain := stats.Mean95(gains)
+		return gain.Mean > gain.Half
+	}
 	o, err := Run(p, func(trials []Trial) (samples []Sample, _ error) {
-		if len(trials) == 1 && trials[0].Seed == (Seed{Stage: Soak}) {
+		if !confirmed && len(trials) == 1 && trials[0].Seed == (Seed{Stage: Soak}) {
 			t.Fatal("the soak trial has a batch of its own")
 		}
 		for _, trial := range trials {
@@ -48,15 +59,18 @@ func run(t *testing.T, p Problem, f func(Trial) Sample) *Outcome {
 			} else {
 				seen[key] = true
 			}
-			if !repeatable {
+			if !confirmed {
 				budgeted[fmt.Sprint(trial)] = true
 			}
 			if length, used := lengths[trial.Seed]; used && length != trial.Length && !repeatable || trial.Seed.Stage != Screening && trial.Length < 1 {
 				t.Fatalf("trial %v is too short, or differs in length from others on its seed", trial)
 			}
 			lengths[trial.Seed] = trial.Length
-			samples = append(samples, f(trial))
+			sample := f(trial)
+			samples = append(samples, sample)
+			objective[fmt.Sprint(trial.Point, trial.Seed)] = sample.Values[0]
 		}
+		confirmed = confirmed || trials[0].Seed.Stage == Fresh
 		return samples, nil
 	})
 	if err != nil || o.Trials != trialCount || len(budgeted) > p.Budget {
@@ -115,6 +129,23 @@ func TestRelativeConstraintRefersToTheBestPoint(t *testing.T) {
 	}
 }
 
+// A rival reaches 132, so the bound is 99 instead of 75. The least p[0] that meets it is 5.
+func TestSearchAimsAtTheBoundOfARival(t *testing.T) {
+	var offered []float64
+	p := Problem{Space: cube(), Sign: -1, Budget: 400, Constraints: []Constraint{{Metric: 1, Sign: 1, Of: OfBest, Factor: 0.75}}}
+	p.Rival = func(_ int, own Measured) (float64, bool) {
+		offered = append(offered, own.Means[1])
+		return 132, true
+	}
+	o := run(t, p, func(t Trial) Sample { return Sample{Values: []float64{float64(t.Point[0]), hill(t.Point)}} })
+	if want := (Point{5, 3, 0}); !slices.Equal(o.Winner.Point, want) || o.Winner.Checks[0] != (Check{99, true}) {
+		t.Errorf("winner %+v, want %v", o.Winner, want)
+	}
+	if !slices.Equal(offered, []float64{100, 100}) {
+		t.Errorf("offered %v, want the best value twice", offered)
+	}
+}
+
 func TestImpossibleConstraintGivesTheClosestPoint(t *testing.T) {
 	p := Problem{Space: cube(), Sign: 1, Budget: 200, Constraints: []Constraint{{Sign: 1, Strict: true, Offset: 100}}}
 	o := run(t, p, func(t Trial) Sample { return Sample{Values: []float64{hill(t.Point)}} })
@@ -165,7 +196,8 @@ func TestEvaluatorErrorEndsTheSearch(t *testing.T) {
 	failure := errors.New("failure")
 	for failAt := 1; ; failAt++ {
 		calls := 0
-		_, err := Run(Problem{Space: cube(), Sign: 1, Budget: 80}, func(trials []Trial) (samples []Sample, _ error) {
+		gains := func(p, over Point, _ int) bool { return hill(p) > hill(over) }
+		_, err := Run(Problem{Space: cube(), Sign: 1, Budget: 80, Gains: gains}, func(trials []Trial) (samples []Sample, _ error) {
 			if calls++; calls == failAt {
 				return nil, failure
 			}

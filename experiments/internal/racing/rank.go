@@ -78,7 +78,9 @@ func (s *search) slacks(c *candidate, i int, seeds []Seed) (slacks []float64, me
 			continue
 		}
 		bound := k.Offset
-		if reference != nil {
+		if best, found := s.rivals[i]; found {
+			bound += float64(k.Factor * best)
+		} else if reference != nil {
 			values := reference.values(k.Metric, []Seed{seed})
 			if values == nil {
 				values = reference.values(k.Metric, reference.seeds)

@@ -25,10 +25,10 @@ type Detail int
 
 // The special cases.
 const (
-	NoDetail             Detail = iota
-	TooLittleData               // the runs are too short to show that a configuration is stable
-	Stabilized                  // the default is rejected, and the tuned configuration is not
-	DefaultMayBeFeasible        // the doubt is about a constraint, and the change may well be significant
+	NoDetail      Detail = iota
+	TooLittleData        // the runs are too short to show that a configuration is stable
+	Stabilized           // the default is rejected, and the tuned configuration is not
+	DefaultMisses        // the default misses a constraint, although within the noise
 )
 
 // Detail returns the special case that applies to a search.
@@ -39,7 +39,7 @@ func (b *Best) Detail() Detail {
 	case b.Status == Feasible && b.Default.ClearlyRejected():
 		return Stabilized
 	case b.Status == NotSignificant && b.Reason != OtherWork && b.Reason != Withheld && b.Reason != TradeOff && slices.ContainsFunc(b.Default.Checks, func(c Check) bool { return !c.Met }):
-		return DefaultMayBeFeasible
+		return DefaultMisses
 	default:
 		return NoDetail
 	}
@@ -70,39 +70,30 @@ func (l Lead) Winner() string {
 	return ""
 }
 
-// Harmful reports whether a setting makes the objective significantly worse, with no constraint to justify that.
-func (r *Report) Harmful(e *Effect) bool {
-	m := &r.Metrics[0]
-	return len(r.Constraints) == 0 && e.Significant(m) && (e.Corrected[m.Name].Mean < 0) == m.Maximize
+// Gain returns the size of a significant gain in the objective m: a difference for a share, and otherwise relative to
+// the default. It returns 0 if there is none, or if its size is undefined.
+func (b *Best) Gain(m *Metric) float64 {
+	base := b.Default.Metrics[m.Name].Mean
+	if m.Unit == Share {
+		base = 1
+	}
+	if b.Status != Improved || b.Change == nil || base == 0 {
+		return 0
+	}
+	return math.Abs(b.Change.Mean / base)
 }
 
-// Gains returns the size of each significant gain in the objective m: a difference for a share, and otherwise relative
-// to the default. It returns nil if one of them is undefined.
-func Gains(searches []*Best, m *Metric) (gains []float64) {
-	for _, b := range searches {
-		if b.Status != Improved {
-			continue
-		}
-		base := b.Default.Metrics[m.Name].Mean
-		if m.Unit == Share {
-			base = 1
-		}
-		if b.Change == nil || base == 0 {
-			return nil
-		}
-		gains = append(gains, math.Abs(b.Change.Mean/base))
+// loss returns a value of m with the sign that makes lower better.
+func (m *Metric) loss(v float64) float64 {
+	if m.Maximize {
+		return -v
 	}
-	return gains
+	return v
 }
 
 // Front returns the Pareto front, ordered from the best x to the best y. It ignores rejected configurations.
 func Front(points []Point, mx, my *Metric) []Point {
-	loss := func(p Point, m *Metric) float64 {
-		if m.Maximize {
-			return -p.Means[m.Name]
-		}
-		return p.Means[m.Name]
-	}
+	loss := func(p Point, m *Metric) float64 { return m.loss(p.Means[m.Name]) }
 	var front []Point
 	for _, p := range slices.SortedStableFunc(slices.Values(points), func(a, b Point) int {
 		return cmp.Or(cmp.Compare(loss(a, mx), loss(b, mx)), cmp.Compare(loss(a, my), loss(b, my)))

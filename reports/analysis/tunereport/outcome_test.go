@@ -1,7 +1,6 @@
 package tunereport
 
 import (
-	"slices"
 	"testing"
 
 	"interleave/reports/analysis/stats"
@@ -47,7 +46,7 @@ func TestDetailRefinesTheStatus(t *testing.T) {
 		{Best{Status: Unchanged, Discarded: &rejected}, NoDetail},
 		{Best{Status: Unstable, Tuned: rejected}, NoDetail},
 		{Best{Status: NotSignificant, Default: short}, TooLittleData},
-		{Best{Status: NotSignificant, Default: misses}, DefaultMayBeFeasible},
+		{Best{Status: NotSignificant, Default: misses}, DefaultMisses},
 		{Best{Status: NotSignificant, Default: meets}, NoDetail},
 		{Best{Status: Feasible, Default: rejected}, Stabilized},
 		{Best{Status: Feasible, Default: short}, NoDetail},
@@ -55,26 +54,6 @@ func TestDetailRefinesTheStatus(t *testing.T) {
 	} {
 		if got := c.search.Detail(); got != c.want {
 			t.Errorf("%+v: got %v, want %v", c.search, got, c.want)
-		}
-	}
-}
-
-func TestHarmfulEffects(t *testing.T) {
-	for _, c := range []struct {
-		change      float64
-		maximize    bool
-		constraints []string
-		want        bool
-	}{
-		{-1.01, true, nil, true},
-		{-1, true, nil, false},
-		{1.01, true, nil, false},
-		{1.01, false, nil, true},
-		{-1.01, true, []string{"p99<1s"}, false},
-	} {
-		r := Report{Metrics: []Metric{{Name: "m", Maximize: c.maximize}}, Constraints: c.constraints}
-		if got := r.Harmful(&Effect{Corrected: map[string]stats.Interval{"m": {Mean: c.change, Half: 1}}}); got != c.want {
-			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }
@@ -108,14 +87,14 @@ func TestUpgradeTiesSharesByTheirDifference(t *testing.T) {
 	}
 }
 
-func TestGains(t *testing.T) {
+func TestGain(t *testing.T) {
 	for _, c := range []struct {
-		unit string
-		base float64
-		want []float64
-	}{{Time, 0.5, []float64{0.5}}, {Share, 0.5, []float64{0.25}}, {Time, 0, nil}} {
-		searches := []*Best{{Status: NotSignificant}, {Status: Improved, Default: withMean(c.base), Change: &stats.Interval{Mean: -0.25}}}
-		if got := Gains(searches, &Metric{Name: "m", Unit: c.unit}); !slices.Equal(got, c.want) {
+		status     Status
+		unit       string
+		base, want float64
+	}{{Improved, Time, 0.5, 0.5}, {Improved, Share, 0.5, 0.25}, {Improved, Time, 0, 0}, {NotSignificant, Time, 0.5, 0}} {
+		b := Best{Status: c.status, Default: withMean(c.base), Change: &stats.Interval{Mean: -0.25}}
+		if got := b.Gain(&Metric{Name: "m", Unit: c.unit}); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}

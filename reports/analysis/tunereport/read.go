@@ -71,5 +71,6 @@ func restore(r *Report) error {
 		}
 	}
 	r.upgrade()
+	r.deriveRecommendations()
 	return nil
 }

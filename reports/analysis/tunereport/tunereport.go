@@ -28,10 +28,13 @@ type Report struct {
 	Objective   string   `json:"objective"`       // the name of the metric that is optimized
 	Constraints []string `json:"constraints"`     // the constraints of --subject-to
 	Safeguards  []string `json:"safeguards"`      // the constraints that tune adds
-	Budget      int      `json:"budget"`          // the maximum number of runs of each search
+	Budget      int      `json:"budget"`          // the budget of runs of each search
 	Metrics     []Metric `json:"metrics"`         // the reported metrics, of which there are at least two, the objective first
 	Best        []Best   `json:"best"`            // the outcome of each search
 	Leads       []Lead   `json:"leads,omitempty"` // the comparison of the two best tuned protocols of each scenario
+	// Recommendations has the configuration to use in each scenario, unless none is acceptable or their runs cannot be
+	// compared. For a report before version 0.13, it is derived from the means.
+	Recommendations []Recommendation `json:"recommendations" former:"absent"`
 	// Caveats are the reasons why the values on fresh seeds cannot be taken at face value. A side is a tuned protocol, or
 	// its default if the name begins with "untuned". Reports before version 0.8 lack them.
 	Caveats finding.Caveats `json:"caveats" former:"absent"`
@@ -71,7 +74,7 @@ const (
 	Improved       Status = "improved"        // significantly better than the default
 	Feasible       Status = "feasible"        // feasible, whereas the default is rejected or significantly misses a constraint
 	NotSignificant Status = "not-significant" // the gain or the default's miss of a constraint may be noise, or does not count for the given "reason"
-	Unchanged      Status = "unchanged"       // the default is the best found
+	Unchanged      Status = "unchanged"       // no setting gains significantly over the default
 	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
 	Infeasible     Status = "infeasible"      // significantly misses a constraint
 	Unstable       Status = "unstable"        // rejected on the fresh seeds
@@ -117,8 +120,10 @@ type Best struct {
 
 	Default Configuration `json:"default"` // the configuration before tuning
 	Tuned   Configuration `json:"tuned"`   // the winner
-	// Discarded is the search's choice, if it lost to the default on the fresh seeds.
+	// Discarded is the search's choice, if on the fresh seeds it gained nothing over the default, or missed a constraint.
 	Discarded *Configuration `json:"discarded,omitempty"`
+	// TieBreak is the constrained metric in which the winner beats the default, if they tie in the objective.
+	TieBreak string `json:"tie_break,omitempty"`
 	// Worsened is the list of the other metrics in which the default beats the tuned configuration. It is set since version 0.8.
 	Worsened []string `json:"worsened,omitempty"`
 	// Unproven is a configuration that seemed better, but whose runs were too short to show that it is stable. It is set since version 0.8.
@@ -159,8 +164,11 @@ type Check struct {
 }
 
 // MetricOf returns the metric that a check bounds. It returns nil for the safeguard on the share of lost requests.
-func (r *Report) MetricOf(c Check) *Metric {
-	if i := slices.IndexFunc(r.Metrics, func(m Metric) bool { return m.Name == c.Metric }); i >= 0 {
+func (r *Report) MetricOf(c Check) *Metric { return r.MetricNamed(c.Metric) }
+
+// MetricNamed returns the reported metric with this name, or nil.
+func (r *Report) MetricNamed(name string) *Metric {
+	if i := slices.IndexFunc(r.Metrics, func(m Metric) bool { return m.Name == name }); i >= 0 {
 		return &r.Metrics[i]
 	}
 	return nil
@@ -217,9 +225,12 @@ func (b *Best) UpperBound() bool { return b.Isolation == history.NoLevel.String(
 // Label is the protocol with its swept parts.
 func (b *Best) Label() string { return strings.TrimSpace(b.Protocol + " " + b.Parts) }
 
-// Failed reports whether a search found no acceptable configuration, or a run failed a check.
+// Failed reports whether every search of a scenario failed, or a run failed a check.
 func (r *Report) Failed() bool {
-	return slices.ContainsFunc(r.Best, func(b Best) bool { return b.Status.Failed() || b.Failures != nil })
+	allFailed := func(group []*Best) bool {
+		return !slices.ContainsFunc(group, func(b *Best) bool { return !b.Status.Failed() })
+	}
+	return slices.ContainsFunc(r.Scenarios(), allFailed) || slices.ContainsFunc(r.Best, func(b Best) bool { return b.Failures != nil })
 }
 
 // Scenarios groups the searches by their swept settings, in order.

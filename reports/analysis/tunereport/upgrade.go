@@ -1,6 +1,8 @@
 package tunereport
 
 import (
+	"slices"
+
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
@@ -36,5 +38,30 @@ func (r *Report) upgrade() {
 		if rank.Negligible(m.Kind(), first.Tuned.Metrics[m.Name].Mean, second.Tuned.Metrics[m.Name].Mean) {
 			r.Leads[i].Reason = Tie
 		}
+	}
+}
+
+// deriveRecommendations completes a report from before release 0.13. Each of its searches had relative bounds of its
+// own, so a recommendation must also meet those of the others.
+func (r *Report) deriveRecommendations() {
+	if r.Recommendations != nil {
+		return
+	}
+	r.Recommendations = []Recommendation{}
+	for _, searches := range r.Scenarios() {
+		field := Contenders(searches)
+		if len(field) > 1 && r.LeadIn(searches[0].Scenario).First == "" {
+			continue // That release found them not comparable.
+		}
+		var checks []Check
+		for _, b := range field {
+			checks = append(checks, b.Tuned.Checks...)
+		}
+		r.Recommend(slices.DeleteFunc(field, func(b *Best) bool {
+			return b.Reason == Withheld || slices.ContainsFunc(checks, func(c Check) bool {
+				m := r.MetricOf(c)
+				return c.BestCommand != "" && m != nil && m.loss(b.Mean(m)) > m.loss(c.Bound)
+			})
+		}), notNegligible)
 	}
 }

@@ -3,11 +3,13 @@ package tunetext
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/message"
 	"interleave/internal/base/units"
+	"interleave/reports/analysis/stats"
 	"interleave/reports/analysis/tunereport"
 	"interleave/reports/finding"
 	"interleave/reports/render/answer"
@@ -40,7 +42,7 @@ func Answer(r *tunereport.Report, wording message.Renderer) answer.Answer {
 }
 
 func (w writer) answer() answer.Answer {
-	a := answer.Answer{Sentence: strings.TrimSuffix(w.verdict()+"; "+w.leader(), "; ") + ".", Facts: w.Facts}
+	a := answer.Answer{Sentence: w.headline(), Facts: w.Facts}
 	t := answer.Table{Heads: []string{"protocol", "chosen settings", "default", "tuned", "change", "result"}, Names: 2, Prose: 1}
 	var all finding.Caveats
 	for _, group := range w.Scenarios() {
@@ -78,8 +80,15 @@ func (w writer) row(b *tunereport.Best) answer.Row {
 	if b.Change != nil && b.Tuned.Settings != "" {
 		cells[change].Text = Difference(m, *b.Change)
 	}
-	if w.LeadIn(b.Scenario).Winner() == b.Label() {
+	if better := w.MetricNamed(b.TieBreak); better != nil {
+		cells[result].Text = "better " + better.Title
+	}
+	if w.LeadIn(b.Scenario).Winner() == b.Label() && b.Choice() == &b.Tuned {
 		cells[tuned].Mark = answer.Best
+	}
+	// The headline names the recommendation of a single scenario.
+	if n := len(w.Scenarios()); 1 < n && n < len(w.Best) && w.RecommendationIn(b.Scenario).Protocol == b.Label() {
+		cells[result].Text += "; recommended"
 	}
 	if !b.Status.Acceptable() {
 		cells[result].Mark = answer.Warning
@@ -96,69 +105,65 @@ func choice(b *tunereport.Best, wording message.Renderer) string {
 	return cmp.Or(strings.Join(all, " "), b.Tuned.Settings, "–") // A rejected choice has no effects.
 }
 
-// verdict says for which searches tuning helps.
-func (w writer) verdict() string {
-	having := func(statuses ...tunereport.Status) string {
-		const named = 3
-		var names []string
-		for _, b := range w.Best {
-			if slices.Contains(statuses, b.Status) {
-				names = append(names, w.quoted(b.Label()))
-			}
-		}
-		switch {
-		case names == nil:
-			return ""
-		case len(names) > named || len(w.Scenarios()) > 1:
-			return fmt.Sprintf(" in %d of %d searches", len(names), len(w.Best))
-		default:
-			return " for " + prose.JoinAnd(names)
-		}
-	}
-	improved, feasible := having(tunereport.Improved), having(tunereport.Feasible)
-	switch objective := w.Metrics[0].Title; {
-	case improved != "":
-		return "Tuning improves the " + objective + w.largestGain() + improved
-	case feasible != "":
-		return "Tuning finds acceptable settings" + feasible
-	case slices.ContainsFunc(w.Best, func(b tunereport.Best) bool { return b.Reason == tunereport.TradeOff }):
-		return "Tuning lowers the " + objective + ", but the remaining victims wait much longer"
-	case having(tunereport.NotSignificant, tunereport.Unchanged) == "":
-		return "Tuning found no acceptable settings"
+// headline returns the recommendation or, if there are several scenarios, what their recommendations have in common.
+func (w writer) headline() string {
+	scenarios := w.Scenarios()
+	first := w.RecommendationIn(scenarios[0][0].Scenario)
+	otherProtocol := func(c tunereport.Recommendation) bool { return c.Protocol != first.Protocol }
+	otherSettings := func(c tunereport.Recommendation) bool { return c.Settings != first.Settings }
+	switch {
+	case len(scenarios) == 1:
+		return w.recommendation(scenarios[0])
+	case len(w.Recommendations) < len(scenarios):
+		return fmt.Sprintf("Tuning recommends a configuration in %d of %d scenarios.", len(w.Recommendations), len(scenarios))
+	case slices.ContainsFunc(w.Recommendations, otherProtocol):
+		return "The protocol to use depends on the scenario."
+	case slices.ContainsFunc(w.Recommendations, otherSettings):
+		return "Use " + w.quoted(first.Protocol) + " in every scenario, with the settings found for each."
 	default:
-		return "Tuning found no significant gain in " + objective + " over the defaults"
+		return "Use " + w.configuration(first) + " in every scenario."
 	}
 }
 
-// largestGain returns the size of the significant gains, as in " by up to 3.3%". It is "" if a default has the value 0.
-func (w writer) largestGain() string {
-	m, format := &w.Metrics[0], units.Percent
-	gains := tunereport.Gains(slices.Concat(w.Scenarios()...), m)
-	if gains == nil {
-		return ""
+// configuration names a recommended protocol with its settings.
+func (w writer) configuration(c tunereport.Recommendation) string {
+	b, name := w.Search(c.Scenario, c.Protocol), w.quoted(c.Protocol)
+	if !b.Serializable() {
+		name += " (weaker than serializable)"
 	}
+	if c.Settings == "" {
+		return name + " with its default settings"
+	}
+	return name + " with " + choice(&b, w.wording)
+}
+
+// recommendation says which configuration to use in a scenario, what tuning gains, and how the runner-up compares.
+func (w writer) recommendation(group []*tunereport.Best) string {
+	c, m := w.RecommendationIn(group[0].Scenario), &w.Metrics[0]
+	switch {
+	case len(tunereport.Contenders(group)) == 0:
+		return "Tuning found no acceptable settings."
+	case c.Protocol == "":
+		return "These runs support no recommendation."
+	}
+	b, text, format := w.Search(c.Scenario, c.Protocol), "Use "+w.configuration(c)+".", units.Percent
 	if m.Unit == tunereport.Share {
 		format = units.Points
 	}
-	if len(gains) > 1 {
-		return " by up to " + format(slices.Max(gains))
+	if gain := b.Gain(m); gain != 0 {
+		text += " Tuning improves its " + m.Title + " by " + format(gain) + "."
 	}
-	return " by " + format(gains[0])
-}
-
-// leader returns the clause that compares the tuned protocols, or "" if none were compared.
-func (w writer) leader() string {
-	if len(w.Leads) == 0 {
-		return ""
-	}
-	winner, scenarios := w.Leads[0].Winner(), w.Scenarios()
-	hasOtherWinner := func(group []*tunereport.Best) bool { return w.LeadIn(group[0].Scenario).Winner() != winner }
-	switch {
-	case len(scenarios) == 1:
-		return w.lead(w.Leads[0].Scenario)
-	case winner == "" || slices.ContainsFunc(scenarios, hasOtherWinner):
-		return afterTuning + "no protocol leads in every scenario"
+	l, rival := w.LeadIn(c.Scenario), w.quoted(c.RunnerUp)
+	switch better := w.MetricNamed(c.TieBreak); {
+	case better != nil:
+		second := w.Search(c.Scenario, c.RunnerUp)
+		return text + fmt.Sprintf(" The %s breaks its tie with %s: %s against %s.", better.Title, rival, better.Format(b.Mean(better)), better.Format(second.Mean(better)))
+	case l.First != c.Protocol || l.Second != c.RunnerUp:
+		return text
+	case l.Winner() == "":
+		return text + " It has no clear lead over " + rival + "."
 	default:
-		return afterTuning + w.quoted(winner) + " leads in every scenario"
+		size := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
+		return text + " It leads " + rival + " by " + interval(m, size, "") + "."
 	}
 }

@@ -51,11 +51,13 @@ func Parts(r *tunereport.Report, group []*tunereport.Best) []answer.Part {
 }
 
 func (w writer) parts(group []*tunereport.Best) (all []answer.Part) {
-	if scenario := group[0].Scenario; len(group) < len(w.Best) { // The answer has the lead of a single scenario.
-		all = []answer.Part{{Heading: scenario}}
-		if lead := w.lead(scenario); lead != "" {
-			all[0].Texts = []string{prose.Capitalized(lead) + "."}
-		}
+	if len(group) < len(w.Best) { // The answer has the recommendation of a single scenario.
+		all = []answer.Part{{Heading: group[0].Scenario, Texts: []string{w.recommendation(group)}}}
+	}
+	// The recommended search comes first, so that its command is the first that a reader finds.
+	recommended := w.RecommendationIn(group[0].Scenario).Protocol
+	if at := slices.IndexFunc(group, func(b *tunereport.Best) bool { return b.Label() == recommended }); at > 0 {
+		group = slices.Concat(group[at:at+1], group[:at], group[at+1:])
 	}
 	for _, b := range group {
 		all = append(all, answer.Part{Heading: w.name(Name(b)) + ": " + effort(b), Texts: constraints(w.Report, b), Table: effects(w.Report, b), Command: b.Command})
@@ -90,16 +92,16 @@ var statusTexts = map[tunereport.Status]string{
 	tunereport.Improved:       "improved",
 	tunereport.Feasible:       "now feasible",
 	tunereport.NotSignificant: "not significant",
-	tunereport.Unchanged:      "default is best",
+	tunereport.Unchanged:      "default kept",
 	tunereport.Inconclusive:   "inconclusive",
 	tunereport.Infeasible:     "infeasible",
 	tunereport.Unstable:       "rejected",
 }
 
 var detailTexts = map[tunereport.Detail]string{
-	tunereport.TooLittleData:        "too little data",
-	tunereport.Stabilized:           "now stable",
-	tunereport.DefaultMayBeFeasible: "default may be feasible",
+	tunereport.TooLittleData: "too little data",
+	tunereport.Stabilized:    "now stable",
+	tunereport.DefaultMisses: "meets the bounds",
 }
 
 var reasonTexts = map[tunereport.Reason]string{
@@ -158,28 +160,6 @@ func MeanDifference(m *tunereport.Metric, i stats.Interval) string {
 	return units.Signed(i.Mean, prose.Unbroken(mean(m, math.Abs(i.Mean))))
 }
 
-const afterTuning = "after tuning, "
-
-// lead says which tuned protocol is best in a scenario, as a clause. It is empty if none were compared.
-func (w writer) lead(scenario string) string {
-	l := w.LeadIn(scenario)
-	if l.First == "" {
-		return ""
-	}
-	x, y := w.quoted(l.First), w.quoted(l.Second)
-	switch {
-	case l.Reason == tunereport.Tie:
-		return afterTuning + fmt.Sprintf("%s and %s tie", x, y)
-	case l.Reason == tunereport.Untested:
-		return afterTuning + fmt.Sprintf("the difference between %s and %s has no confidence interval", x, y)
-	case !l.Significant:
-		return afterTuning + fmt.Sprintf("%s and %s do not differ significantly", x, y)
-	default:
-		size := stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}
-		return afterTuning + fmt.Sprintf("%s leads %s by %s", x, y, interval(&w.Metrics[0], size, ""))
-	}
-}
-
 // effort says how many configurations and runs the search tried, and how many configurations it rejected and
 // why.
 func effort(b *tunereport.Best) string {
@@ -225,13 +205,14 @@ func remarks(r *tunereport.Report, b *tunereport.Best, wording message.Renderer)
 		add("The runs are too short to show that any configuration is stable; %v.", lengthen)
 	case b.Status == tunereport.Unstable:
 		add("No configuration was confirmed on fresh seeds. The command shows one that is rejected: %s.", b.Tuned.Rejected)
+	case b.Status == tunereport.Infeasible && r.RecommendationIn(b.Scenario).Protocol != "": // Its row says enough.
 	case b.Status == tunereport.Infeasible:
 		add("No configuration was found that meets the constraints. The closest is shown.")
 	case b.Status == tunereport.Inconclusive:
 		add("The constraints were not confirmed on fresh seeds; %v.", repeat)
 	case b.Discarded != nil && b.Discarded.TooShort:
 		add("The search chose %s, but its runs are too short to show whether it is stable; %v.", b.Discarded.Settings, lengthen)
-	case b.Discarded != nil:
+	case b.Discarded != nil && whyDiscarded(r, b) != "":
 		add("The search chose %s, which %s.", b.Discarded.Settings, whyDiscarded(r, b))
 	}
 	switch {
@@ -244,13 +225,8 @@ func remarks(r *tunereport.Report, b *tunereport.Best, wording message.Renderer)
 		add("%s may be better, but its runs are too short to show whether it is stable; %v.", b.Unproven, lengthen)
 	}
 	for _, m := range r.Metrics {
-		if slices.Contains(b.Worsened, m.Name) {
+		if b.Status.Acceptable() && slices.Contains(b.Worsened, m.Name) {
 			add("The %s worsens from %s to %s.", m.Title, m.Format(b.Default.Metrics[m.Name].Mean), m.Format(b.Tuned.Metrics[m.Name].Mean))
-		}
-	}
-	for _, e := range b.Effects {
-		if r.Harmful(&e) {
-			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
 		}
 	}
 	return lines
@@ -281,8 +257,7 @@ func checkText(r *tunereport.Report, c tunereport.Check) string {
 }
 
 // whyDiscarded explains why the configuration that the search chose was discarded after it was measured on fresh
-// seeds. The text claims no significance, because that configuration's objective was not tested against the
-// default's.
+// seeds. It returns "" if that configuration merely gained nothing.
 func whyDiscarded(r *tunereport.Report, b *tunereport.Best) string {
 	if b.Discarded.Rejected != "" {
 		return "was rejected on fresh seeds: " + b.Discarded.Rejected
@@ -292,11 +267,11 @@ func whyDiscarded(r *tunereport.Report, b *tunereport.Best) string {
 			return "was not confirmed on fresh seeds: " + c.Constraint + " was " + checkText(r, c)
 		}
 	}
-	return "showed no gain over the default on fresh seeds (" + Value(&r.Metrics[0], b.Discarded) + ")"
+	return ""
 }
 
-// EffectSeeds says how many seeds the effects of the searches use, as in "2 to 5 seeds". That is less than
-// Best.Seeds if the budget ran short. It is empty if none was measured.
+// EffectSeeds says how many seeds the effects of the searches use, as in "2 to 5 seeds". That can be less than
+// Best.Seeds in a report before release 0.13. It is empty if none was measured.
 func EffectSeeds(searches []*tunereport.Best) string {
 	var seeds []int
 	for _, b := range searches {
