@@ -118,6 +118,7 @@ import "embed"
 //go:embed reports/analysis/steady/*[^_]????.go reports/analysis/steady/*[^t].go
 //go:embed reports/analysis/tally/*[^_]????.go reports/analysis/tally/*[^t].go
 //go:embed reports/analysis/tunereport/*[^_]????.go reports/analysis/tunereport/*[^t].go
+//go:embed reports/analysis/why/*[^_]????.go reports/analysis/why/*[^t].go
 //go:embed reports/finding/*[^_]????.go reports/finding/*[^t].go
 //go:embed reports/internal/details/*[^_]????.go reports/internal/details/*[^t].go
 //go:embed reports/internal/diagram/*[^_]????.go reports/internal/diagram/*[^t].go reports/internal/diagram/font.go
@@ -148,6 +149,7 @@ import "embed"
 //go:embed reports/render/summary/*[^_]????.go reports/render/summary/*[^t].go
 //go:embed reports/render/svgtext/*[^_]????.go
 //go:embed reports/render/tunetext/*[^_]????.go reports/render/tunetext/*[^t].go
+//go:embed reports/render/whytext/*[^_]????.go
 //go:embed reports/result/*[^_]????.go reports/result/*[^t].go
 //go:embed reports/result/note/*[^_]????.go reports/result/note/*[^t].go
 //go:embed reports/timeline/*[^_]????.go reports/timeline/*[^t].go

@@ -1,6 +1,6 @@
 // Package followup executes the further runs that settle a doubt about the results of a command. [ForBounds] makes those that a
-// verdict needs, and [ForRanking] adds seeds to a comparison. Both look at the results, execute the runs that their analysis wants,
-// and look again, until it wants none.
+// verdict needs, [ForRanking] adds seeds to a comparison, and [ForControls] finds the causes of its leads. Each looks at the
+// results, executes the runs that its analysis wants, and looks again, until that wants none.
 //
 // Invariant: the wanted runs depend only on the results so far, as in package search. A caller that stores results can
 // therefore resume a command, and a report reaches the same answer from them.
@@ -31,6 +31,8 @@ type request struct {
 	changes note.Changes
 	run     spec.Run // that run with the changes
 }
+
+func (r request) equals(o request) bool { return r.of == o.of && slices.Equal(r.changes, o.changes) }
 
 // complete executes the runs that ask wants, and asks again, until it wants none. It returns copies of the results
 // with their follow-up runs. If execute fails, it returns the error too, and the last follow-up runs may have no result.
@@ -64,14 +66,31 @@ func Derive(run *spec.Run, r *reports.Result, changes note.Changes) (spec.Run, e
 	}
 	derived.History, derived.DataDir = "", ""
 	for _, c := range changes {
-		if c.Setting == "duration" { // It replaces the number of requests, which would end the run first.
+		switch c.Setting { // A run has either a duration or a number of requests.
+		case "duration":
 			derived.Requests, derived.RunLength = 0, settingtable.Default("run-length")
+		case "requests":
+			derived.Duration = 0
 		}
 		if err := derived.Set(c.Setting, c.Value); err != nil {
 			return derived, fmt.Errorf("follow-up run with %v: %w", changes, err)
 		}
 	}
+	if err := derived.Reconcile(); err != nil {
+		return derived, fmt.Errorf("follow-up run with %v: %w", changes, err)
+	}
 	return derived, nil
+}
+
+// onModel returns an executor whose jobs use the model of Raft where it is exact.
+func onModel(execute func([]pool.Job) ([]*reports.Result, error)) Executor {
+	return func(runs []spec.Run) ([]*reports.Result, error) {
+		jobs := pool.NewJobs(runs)
+		for i := range jobs {
+			jobs[i].Mode = pool.OnModel
+		}
+		return execute(jobs)
+	}
 }
 
 // InProcess returns an executor for ForBounds that executes one job at a time in this process.
@@ -102,21 +121,15 @@ func ForBounds(bounds metric.Conjunction, runs []spec.Run, results []*reports.Re
 						return nil, err
 					}
 					// Several bounds often want the same run.
-					if !slices.ContainsFunc(wanted, func(w request) bool { return w.of == i && slices.Equal(w.changes, changes) }) {
-						wanted = append(wanted, request{i, changes, run})
+					if w := (request{i, changes, run}); !slices.ContainsFunc(wanted, w.equals) {
+						wanted = append(wanted, w)
 					}
 				}
 			}
 		}
 		return wanted, nil
 	}
-	results, err := complete(results, ask, func(runs []spec.Run) ([]*reports.Result, error) {
-		jobs := pool.NewJobs(runs)
-		for i := range jobs {
-			jobs[i].Mode = pool.OnModel
-		}
-		return execute(jobs)
-	})
+	results, err := complete(results, ask, onModel(execute))
 	for _, r := range results {
 		r.FollowUps = slices.DeleteFunc(r.FollowUps, func(f result.FollowUp) bool { return f.Result == nil || f.Result.Verdict == reports.VerdictCutShort })
 	}

@@ -80,6 +80,6 @@ var fieldHelp = map[string]string{
 	"over_time":            "commits, aborted attempts and, in an open loop, arrivals and the backlog, in up to 64 equal intervals of the window; a final partial interval is omitted",
 	"costs":                "totals of CPU time, page I/O, log syncs and commit latency, beside their lower bounds; since version 0.5",
 	"laws":                 "internal consistency checks, such as Little's law, and their outcomes",
-	"follow_ups":           "the [follow-up runs](../concepts/results.md#conditions) that a verdict on this run needed; since version 0.13",
+	"follow_ups":           "the [follow-up runs](../concepts/results.md#conditions) that a verdict on this run or `--why` needed; since version 0.13",
 	"wall":                 "wall-clock time and memory use of the simulator; only with --wall",
 }

@@ -14,14 +14,15 @@ type File struct {
 	Commit string `json:"commit"`
 	Part   *Part  `json:"part,omitempty"` // the part that the file covers, if it has only the runs of one --part
 	// OverSeeds has the means over seeds, with an entry for each set of runs that differ only in their seed.
-	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
-	Crossovers []Crossover `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
-	Limits     []LoadLimit `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
-	Unmeasured []string    `json:"unmeasured,omitempty"` // the commands of the runs that an unfinished measurement lacks; since version 0.9
-	Missing    []string    `json:"missing,omitempty"`    // the commands of the runs that an incomplete sweep lacks; since version 0.12
-	Findings   []Finding   `json:"findings,omitempty"`   // what qualifies the comparison, the most serious first; since version 0.10
-	Outcomes   []Outcome   `json:"outcomes,omitempty"`   // the outcome of each run, in the order of the runs; since version 0.10
-	Runs       []*Result   `json:"runs"`                 // one result for each run
+	OverSeeds  []SeedMeans   `json:"over_seeds,omitempty"`
+	Crossovers []Crossover   `json:"crossovers,omitempty"` // the confirmed crossovers of a sweep, in throughput or in the metric of --metric
+	Limits     []LoadLimit   `json:"limits,omitempty"`     // the outcome of --until, with an entry for each row; since version 0.9
+	Unmeasured []string      `json:"unmeasured,omitempty"` // the commands of the runs that an unfinished measurement lacks; since version 0.9
+	Missing    []string      `json:"missing,omitempty"`    // the commands of the runs that an incomplete sweep lacks; since version 0.12
+	Findings   []Finding     `json:"findings,omitempty"`   // what qualifies the comparison, the most serious first; since version 0.10
+	Outcomes   []Outcome     `json:"outcomes,omitempty"`   // the outcome of each run, in the order of the runs; since version 0.10
+	Why        []Explanation `json:"why,omitempty"`        // the explanations of --why, with an entry for each lead; since version 0.13
+	Runs       []*Result     `json:"runs"`                 // one result for each run
 }
 
 // Finding is a caveat or a note that qualifies a comparison.

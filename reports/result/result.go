@@ -184,7 +184,7 @@ type Result struct {
 	OverTime OverTime `json:"over_time" former:"absent"`
 	Laws     []Law    `json:"laws"`
 
-	// FollowUps is nil unless further runs were made to settle a verdict on this one.
+	// FollowUps is nil unless further runs were made to settle a verdict on this one, or as the controls of --why.
 	FollowUps []FollowUp `json:"follow_ups,omitempty"`
 
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.

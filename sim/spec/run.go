@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"maps"
 
 	"interleave/reports/analysis/settings"
@@ -74,6 +75,12 @@ func (r *Run) Set(name, value string) error {
 		takeClientsAsMinimum(r)
 	}
 	return nil
+}
+
+// Reconcile resets the settings and parameters that the run no longer uses after calls of Set, such as theta under a uniform
+// distribution. It returns an error if a spec would refuse or skip the run.
+func (r *Run) Reconcile() error {
+	return cmp.Or(fieldTable.resetUnused(r), fieldTable.completeParams(r), checkCompatibility(r), r.Validate())
 }
 
 // Get returns a setting as text, or "" if it is not set.

@@ -3,6 +3,8 @@
 package site
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"interleave/internal/testutil/browser"
@@ -55,4 +57,19 @@ func failAndStopExperiment(t *testing.T, p *browser.Page) {
 	p.Wait("window.firstCount == '2 of 3'")
 	p.Click(".head .status button")
 	p.Wait(shows(".head .status", "Stopped"))
+}
+
+func TestExperimentExplainsItsLead(t *testing.T) {
+	t.Parallel()
+	p := native.open(t, "command=run&protocol=tapir,occ&distribution=uniform&ops=2&clients=4&replication=quorum")
+	p.Wait(experimentDone + " && " + tableHasSeries(2))
+	var link string
+	p.Eval("location.hash", &link)
+	p.Click("#why")
+	p.Wait(experimentDone + " && " + shows(".why", "The main cause is the log") + " && " + shows(".sections > .command", " --why"))
+	audit(t, p)
+	if data := download(p, "why.csv"); !strings.Contains(data, "\nno-log,") {
+		t.Errorf("the figure's data lacks a control:\n%s", data)
+	}
+	p.Wait(fmt.Sprintf("location.hash == %q", link)) // The controls do not change the digest.
 }

@@ -56,6 +56,16 @@ func (a *archive) keeping(dir string, execute search.Executor) search.Executor {
 	}
 }
 
+// update replaces the results of the experiment with the same ones that have follow-up runs.
+func (a *archive) update(followed []*reports.Result) {
+	for name, r := range a.runs { // order: each run is replaced alone
+		isSame := func(f *reports.Result) bool { return f.Command == r.Command && f.Digest == r.Digest }
+		if at := slices.IndexFunc(followed, isSame); at >= 0 && path.Dir(name) != store.ProbesDir {
+			a.runs[name] = followed[at]
+		}
+	}
+}
+
 // offerIn adds the archive to the downloads of o. Its name has the digest of the runs, because verify would refuse two
 // experiments that were unpacked into one directory.
 func (a *archive) offerIn(o *outcome, digest string) {

@@ -43,6 +43,10 @@ func comparisonView(results []*reports.Result, exported []charts.Chart, timeline
 		titled("Starvation", text.Starved[:min(1, len(text.Starved))]), // The charts lead to the single runs.
 	)}
 	v := &view{Failures: blocks("failure", document.Failures)}
+	v.HasLead = slices.ContainsFunc(arranged.Configurations, func(conf rank.Configuration) bool {
+		leader, _ := conf.LeadingPair()
+		return leader != nil
+	})
 	v.setAnswer(document.Answer, c.series.byID)
 	for i, panel := range panels {
 		if slices.Contains(panel.configurations, c.focus) {

@@ -27,6 +27,9 @@ type plan struct {
 	maxRuns int // 0 if the number of runs is not known in advance
 	run     func(search.Executor) (*outcome, error)
 	preview func(progress) *view // returns what to show until run returns
+	// explain is nil unless the plan is a sweep. It may follow run, and returns an outcome that also has the causes of the leads,
+	// and the results with their controls.
+	explain func(search.Executor) (*outcome, []*reports.Result, error)
 }
 
 // progress is how far the jobs that a plan waits for have got.
@@ -67,8 +70,17 @@ type batch struct {
 	stage   string
 	jobs    []pool.Job
 	results []*reports.Result // nil for a job that has not finished
-	probes  bool              // its runs search for peak load
+	purpose purpose
 }
+
+// purpose says what the runs of a batch are for.
+type purpose int
+
+const (
+	forResults  purpose = iota
+	forPeaks            // They search for peak load.
+	forControls         // They explain the results, and do not count for the digest of the link.
+)
 
 // experiment executes a plan as a coroutine, which is suspended while the page executes a batch.
 type experiment struct {
@@ -83,13 +95,13 @@ type experiment struct {
 	batch    batch
 	searches []*loadsearch.Peak // of the jobs that the plan waits for
 	finished int                // the runs of the earlier batches
-	digests  []*reports.Result  // of those runs, except for probes; they have no other field
+	digests  []*reports.Result  // of those runs, except for probes and controls; they have no other field
 	archive  *archive
 	outcome  *outcome
 	err      error
 }
 
-func newExperiment(address string) (*experiment, error) {
+func newExperiment(address string, explains bool) (*experiment, error) {
 	e := &experiment{}
 	var err error
 	if e.opened, err = live.ParseLink(address); err != nil {
@@ -111,9 +123,14 @@ func newExperiment(address string) (*experiment, error) {
 	e.archive = newArchive(e.opened)
 	e.next, e.stop = iter.Pull(func(yield func(batch) bool) {
 		follow := func(searches []*loadsearch.Peak) { e.searches = searches }
-		probe := e.archive.keeping(store.ProbesDir, e.executor(yield, true))
-		execute := search.WithPeaks(e.executor(yield, false), probe, follow)
+		probe := e.archive.keeping(store.ProbesDir, e.executor(yield, forPeaks))
+		execute := search.WithPeaks(e.executor(yield, forResults), probe, follow)
 		e.outcome, e.err = e.plan.run(e.archive.keeping(".", execute))
+		if e.err == nil && explains && e.plan.explain != nil {
+			var followed []*reports.Result
+			e.outcome, followed, e.err = e.plan.explain(e.executor(yield, forControls))
+			e.archive.update(followed)
+		}
 	})
 	return e, nil
 }
@@ -135,13 +152,13 @@ func (e *experiment) canonicalLink(s *spec.Spec) live.Link {
 }
 
 // executor returns the executor that suspends the plan until the page has executed the jobs.
-func (e *experiment) executor(yield func(batch) bool, probes bool) search.Executor {
+func (e *experiment) executor(yield func(batch) bool, p purpose) search.Executor {
 	return func(stage string, jobs []pool.Job) ([]*reports.Result, error) {
 		results := make([]*reports.Result, len(jobs))
-		if len(jobs) > 0 && !yield(batch{stage, jobs, results, probes}) {
+		if len(jobs) > 0 && !yield(batch{stage, jobs, results, p}) {
 			return nil, errors.New("stopped")
 		}
-		if e.finished += len(jobs); !probes {
+		if e.finished += len(jobs); p == forResults {
 			for _, r := range results {
 				e.digests = append(e.digests, &reports.Result{Digest: r.Digest})
 			}
@@ -220,12 +237,17 @@ func (e *experiment) record(finished []finishedJob) (*step, error) {
 // preview returns the step of an incomplete batch.
 func (e *experiment) preview() *step {
 	p := progress{searches: e.searches}
-	if !e.batch.probes {
+	if e.batch.purpose == forResults {
 		p.results = e.batch.results
 	}
-	s := e.step(e.plan.preview(p))
+	var s *step
+	if e.batch.purpose == forControls {
+		s = e.step(&e.outcome.view)
+	} else {
+		s = e.step(e.plan.preview(p))
+	}
 	s.Stage = prose.Capitalized(cmp.Or(e.batch.stage, "simulating"))
-	if e.batch.probes {
+	if e.batch.purpose == forPeaks {
 		s.Stage = "Searching for peak load"
 	}
 	done := e.finished
@@ -235,7 +257,7 @@ func (e *experiment) preview() *step {
 		}
 	}
 	total := e.plan.maxRuns
-	if total == 0 || total < e.finished+len(e.batch.jobs) { // A comparison of outages may add seeds to its plan.
+	if total == 0 || total < e.finished+len(e.batch.jobs) { // Further seeds and controls are not in the plan.
 		s.Count = units.Plural(done, "run") + " finished"
 		return s
 	}

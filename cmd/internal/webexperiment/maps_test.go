@@ -56,7 +56,7 @@ func TestMetricOfALinkSelectsItsMap(t *testing.T) {
 			t.Errorf("%q selects map %d, with the caveats %q", name, v.MapFocus, v.Answer.Caveats)
 		}
 	}
-	e, err := newExperiment("command=run&metric=p99&protocol=2pl,to")
+	e, err := newExperiment("command=run&metric=p99&protocol=2pl,to", false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -50,21 +50,29 @@ func planSweep(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &plan{maxRuns: len(runs), preview: previewer.view, run: func(execute search.Executor) (*outcome, error) {
-		results, err := execute("", jobsOf(runs))
+	all, results := runs, []*reports.Result(nil) // with any added seeds, once run has returned
+	outcomeOf := func(results []*reports.Result, explains bool) *outcome {
+		o := sweepOutcome(s, store.NameRows(s, results), timelines, explains)
+		o.selectMap(e.Value("metric"), results)
+		return o
+	}
+	p := &plan{maxRuns: len(runs), preview: previewer.view, run: func(execute search.Executor) (_ *outcome, err error) {
+		results, err = execute("", jobsOf(runs))
 		if err == nil && s.MayAddSeeds(runs) {
 			previewer.first = results
-			_, results, err = followup.ForRanking(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
+			all, results, err = followup.ForRanking(s, runs, results, func(more []spec.Run) ([]*reports.Result, error) {
 				return execute("adding seeds where the winner is open", jobsOf(more))
 			})
 		}
 		if err != nil {
 			return nil, err
 		}
-		o := sweepOutcome(s, store.NameRows(s, results), timelines)
-		o.selectMap(e.Value("metric"), results)
-		return o, nil
+		return outcomeOf(results, false), nil
 	}}
+	p.explain = func(execute search.Executor) (*outcome, []*reports.Result, error) {
+		followed, err := runControls(s, all, results, execute)
+		return outcomeOf(followed, true), followed, err
+	}
 	if s.HasAutoSeeds() || slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Peak }) {
 		p.maxRuns = 0
 	}
@@ -75,12 +83,15 @@ func rankingOf(s *spec.Spec) overview.Ranking {
 	return overview.Ranking{}.WithLayout(htmlreport.Layout(s))
 }
 
-func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks) *outcome {
+func sweepOutcome(s *spec.Spec, results []*reports.Result, timelines *timelineLinks, explains bool) *outcome {
 	timelines.record(results)
 	by := rankingOf(s)
 	set := charts.New(by.ChartOverview(results))
 	exported := set.All()
 	o := &outcome{view: *comparisonView(results, exported, timelines, set.Maps()...)}
+	if explains {
+		o.Why = explanationOf(results, exported)
+	}
 	o.figures = func(name string) ([]figures.File, error) {
 		for i := range exported {
 			if exported[i].FileName() == strings.TrimSuffix(name, path.Ext(name)) {

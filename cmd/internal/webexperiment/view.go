@@ -23,7 +23,9 @@ type view struct {
 	Pages    []page            `json:"pages"`            // at least one; the user sees one at a time
 	Focus    int               `json:"focus"`            // the page to show first
 	Failures []block           `json:"failures"`
-	Files    []download        `json:"files"` // that cover the whole experiment
+	HasLead  bool              `json:"has_lead,omitempty"` // a sweep has a lead that can be explained
+	Why      *section          `json:"why,omitzero"`       // the explanation, if it was asked for
+	Files    []download        `json:"files"`              // that cover the whole experiment
 	webtext.NoteList
 }
 

@@ -33,7 +33,7 @@ type StartData struct {
 // Start computes the StartData.
 func Start(ctx context.Context) (*StartData, error) {
 	var c coordinator
-	first, err := c.start(ctx, startParams{weblink.DefaultExperiment}, nil)
+	first, err := c.start(ctx, startParams{Link: weblink.DefaultExperiment}, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func Start(ctx context.Context) (*StartData, error) {
 // StaticStart is Start for the static site. It executes the default experiment, which takes a browser half a minute.
 func StaticStart(ctx context.Context) (*StartData, error) {
 	var c coordinator
-	s, err := c.start(ctx, startParams{weblink.DefaultExperiment}, nil)
+	s, err := c.start(ctx, startParams{Link: weblink.DefaultExperiment}, nil)
 	for err == nil && !s.Done {
 		var finished []finishedJob
 		for _, j := range s.Jobs {
@@ -81,6 +81,7 @@ type coordinator struct{ experiment *experiment }
 
 type startParams struct {
 	Link string `json:"link"`
+	Why  bool   `json:"why,omitempty"` // a sweep goes on to explain its leads
 }
 
 func (c *coordinator) start(_ context.Context, p startParams, _ webapi.Progress) (*step, error) {
@@ -88,7 +89,7 @@ func (c *coordinator) start(_ context.Context, p startParams, _ webapi.Progress)
 		c.experiment.stop()
 	}
 	var err error
-	if c.experiment, err = newExperiment(p.Link); err != nil {
+	if c.experiment, err = newExperiment(p.Link, p.Why); err != nil {
 		return nil, err
 	}
 	return c.experiment.advance()

@@ -49,7 +49,7 @@ func run(t *testing.T, link string) (c *coordinator, first, last *step) {
 func runSteps(t *testing.T, link string) (c *coordinator, steps []*step) {
 	t.Helper()
 	c = &coordinator{}
-	s, err := c.start(t.Context(), startParams{link}, nil)
+	s, err := c.start(t.Context(), startParams{Link: link}, nil)
 	for err == nil && !s.Done {
 		steps = append(steps, s)
 		var p recordParams
@@ -99,7 +99,7 @@ func (c *coordinator) mustDownload(t *testing.T, name string) string {
 func TestSweepInAnyOrder(t *testing.T) {
 	const link = "protocol=2pl,occ&distribution=uniform&clients=4,2&seed=1,2" + brief
 	var c coordinator
-	s, err := c.start(t.Context(), startParams{link}, nil)
+	s, err := c.start(t.Context(), startParams{Link: link}, nil)
 	if err != nil || len(s.Jobs) != 8 {
 		t.Fatalf("got %+v and %v, want 8 jobs", s, err)
 	}
@@ -258,7 +258,7 @@ func TestDefaultExperiment(t *testing.T) {
 	if diff := cmp.Diff([]string{"Zipfian keys Zipfian skew (theta) 0 0.3 0.6 0.9 1.2 2PL TO OCC"}, outline(&start.First.View)); diff != "" {
 		t.Error(diff)
 	}
-	first, _ := new(coordinator).start(t.Context(), startParams{start.Link}, nil)
+	first, _ := new(coordinator).start(t.Context(), startParams{Link: start.Link}, nil)
 	if n := strings.Count(fmt.Sprint(first.Jobs), `"mode":"model"`); len(first.Jobs) != 45 || n != 43 {
 		t.Errorf("the model of Raft executes %d of %d runs: want all of 45 but the two that are replayed", n, len(first.Jobs))
 	}
@@ -352,7 +352,7 @@ func TestRefusedExperiments(t *testing.T) {
 		{"command=sensitivity&protocol=2pl&metric=speed", "metric: "},
 		{"command=sensitivity&protocol=2pl&budget=40", "budget is not allowed with command=sensitivity"},
 	} {
-		if _, err := new(coordinator).start(t.Context(), startParams{c.link}, nil); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := new(coordinator).start(t.Context(), startParams{Link: c.link}, nil); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %q", c.link, err, c.want)
 		}
 	}
@@ -385,7 +385,7 @@ func TestTheTotalHidesNoStarvedClass(t *testing.T) {
 func TestLinkOfASearchKeepsAFixedDefault(t *testing.T) {
 	for command, want := range map[string]bool{"run": false, "tune": true} {
 		var c coordinator
-		s, err := c.start(t.Context(), startParams{"protocol=occ&backoff-max=100ms&command=" + command + brief}, nil)
+		s, err := c.start(t.Context(), startParams{Link: "protocol=occ&backoff-max=100ms&command=" + command + brief}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

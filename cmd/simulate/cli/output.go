@@ -18,6 +18,7 @@ import (
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/why"
 	"interleave/reports/finding"
 	"interleave/reports/render/export"
 	"interleave/reports/render/figures"
@@ -27,6 +28,7 @@ import (
 	"interleave/reports/render/prose"
 	"interleave/reports/render/suggest"
 	"interleave/reports/render/summary"
+	"interleave/reports/render/whytext"
 	"interleave/reports/result"
 	"interleave/sim/pool/store"
 	"interleave/sim/spec"
@@ -59,6 +61,7 @@ type output struct {
 	env     *environment
 	format  outputFormat
 	details bool
+	why     bool // Only run and report have this flag.
 	metrics metricFlags
 	layout  layoutFlags
 	files   reportFiles
@@ -138,6 +141,10 @@ func (o *output) noteUnused(saved bool) {
 			o.env.notef("--%s has no effect without --figures or --out", flag[0])
 		}
 	}
+	if o.why && !hasCharts && o.format.isDataOnly() {
+		o.env.notef("--why has no effect with --format %s", o.format)
+		o.why = false
+	}
 	if o.layout.yScale != "" && !hasCharts {
 		o.env.note("--y-scale has no effect without --figures, --html or --out")
 	}
@@ -181,6 +188,32 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	}
 	o.env.show(text.String())
 	return err
+}
+
+// printWhy prints the explanations of --why below the results. Other formats than text have them as data.
+func (o *output) printWhy(results []*reports.Result) {
+	if !o.why {
+		return
+	}
+	report := why.Explain(o.metrics.rank.value(), result.Printable(results))
+	lacksRuns := func(e why.Explanation) bool {
+		return !e.HasRuns() && slices.ContainsFunc(e.Controls, func(c why.Control) bool { return c.Wanted != nil })
+	}
+	if slices.ContainsFunc(report.Explanations, lacksRuns) {
+		o.env.note("these results lack the controls of a lead: add --why to their simulate run command, with the same --metric")
+		report.Explanations = slices.DeleteFunc(report.Explanations, lacksRuns)
+	}
+	if !o.format.isText() {
+		return
+	}
+	text := o.env.newOutput(o.suggest)
+	p := prose.For(text, o.env.terminal.width)
+	for _, part := range whytext.Parts(report) {
+		if block := part.Text(p); block != "" {
+			fmt.Fprint(text, "\n", block)
+		}
+	}
+	o.env.show(text.String())
 }
 
 func (o *output) isPart() bool { return o.part.Count > 0 }

@@ -59,6 +59,7 @@ calibrate, or one file written by the last three with --format json.`,
 		RunE: cmd.run,
 	}
 	cmd.output.define(c)
+	c.Flags().BoolVar(&cmd.output.why, "why", false, "explain the cause of a lead, from the controls that simulate run --why has stored")
 	cmd.output.metrics.deferProtocolMetrics()
 	return c
 }
@@ -125,6 +126,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	if err := o.print(experiment, all); err != nil {
 		return resultsWriteError(err)
 	}
+	o.printWhy(all)
 	o.checkThresholds(labelled)
 	return nil
 }

@@ -55,6 +55,7 @@ func newRunCommand(env *environment) *cobra.Command {
 	outputVar(c, &cmd.out, "out", directoryOutput, "output `directory`, in which to save the runs, CSV data, PDF figures and an HTML report; repeating or extending the command executes only the missing runs")
 	c.Flags().Var(&cmd.until, "until", `find the highest load before a condition such as "p99 > 50ms" is met; varies the number of clients, or the arrival rate in an open loop`)
 	markMetricFlags(c, "until")
+	c.Flags().BoolVar(&cmd.output.why, "why", false, "explain the cause of a lead: repeat the leader and its best slower rival with one cost at a time removed for both, such as conflicts, network delay, the log or CPU time")
 	c.Flags().BoolVar(&cmd.fixes, "fixes", false, "with --sql, try standard fixes for anomalies and compare their cost")
 	cmd.part.define(c, "sweep or search")
 	c.Flags().Bool("print-spec", false, "print the settings as a spec file instead of running")
@@ -73,6 +74,9 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	}
 	if cmd.wall && cmd.out != "" {
 		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
+	}
+	if cmd.output.why && cmd.part.isSet() {
+		return badf("why: cannot be used with --part, since the rival may be in another part: want it in the final command without --part")
 	}
 	if err := cmd.output.resolve(cmd.out); err != nil {
 		return err
@@ -120,7 +124,7 @@ func (cmd *runCommand) printSpec(c *cobra.Command) error {
 	if err := cmd.output.record(s, all); err != nil {
 		return err
 	}
-	for _, name := range givenFlags(c, "metric", "require", "until", "fixes", "follow", "out", "html", "figures", "svg", "trace") {
+	for _, name := range givenFlags(c, "metric", "require", "why", "until", "fixes", "follow", "out", "html", "figures", "svg", "trace") {
 		if name != "metric" || s.Get(name) == "" {
 			cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
 		}

@@ -21,8 +21,8 @@ type flagConflict struct {
 	ending string // the rest of the error, after the flags
 }
 
-// rankingFlags say how a comparison is ranked, judged and laid out.
-var rankingFlags = append([]string{"metric", "require"}, layoutNames...)
+// rankingFlags say how a comparison is ranked, judged, explained and laid out.
+var rankingFlags = append([]string{"metric", "require", "why"}, layoutNames...)
 
 // modes returns the alternatives to the usual comparison. If the flags select several, the first one applies, and so
 // it must refuse the later ones or say that it ignores them.

@@ -8,8 +8,8 @@ import (
 
 func TestModesRefuseTheirConflicts(t *testing.T) {
 	flags := strings.Fields(`print-link print-spec fixes until=p99>1s follow=worst svg=false trace=t.json part=1/2 html=r.html figures=f
-		metric=p99 require=p99<1s x=clients panels=protocol relative-to=2pl y-scale=log out=o wall details jobs=2`)
-	const ranking = " metric require x panels relative-to y-scale"
+		metric=p99 require=p99<1s why x=clients panels=protocol relative-to=2pl y-scale=log out=o wall details jobs=2`)
+	const ranking = " metric require why x panels relative-to y-scale"
 	for mode, refused := range map[string]string{
 		"jobs=1":       "",
 		"print-spec":   "print-link",

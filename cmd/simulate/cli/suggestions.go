@@ -22,7 +22,7 @@ import (
 
 // outputFlags are the flags of run that say what to do with its results. They mean something else, or nothing, to
 // another command.
-var outputFlags = append([]string{"out", "part", "html", "figures", "charts", "format", "details", "require", "svg", "trace", "wall", "jobs"}, layoutNames...)
+var outputFlags = append([]string{"out", "part", "html", "figures", "charts", "format", "details", "require", "why", "svg", "trace", "wall", "jobs"}, layoutNames...)
 
 // suggestions tells the renderers what the reader can add to this command line. runs are those of s.
 func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.Run) (context suggest.Context) {

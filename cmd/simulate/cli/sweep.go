@@ -67,13 +67,17 @@ func (s *sweep) execute(ctx context.Context) ([]spec.Run, []*reports.Result, err
 	return runs, results, s.executor.store.Settle(runs)
 }
 
-// followUp returns the results with the follow-up runs that --require and the goal of an exercise need, and stores them.
+// followUp returns the results with the follow-up runs that --require, the goal of an exercise and --why need, and stores them.
 func (s *sweep) followUp(ctx context.Context, runs []spec.Run, results []*reports.Result) ([]*reports.Result, error) {
 	bounds := slices.Concat(s.output.metrics.require.all, s.link.link.Bounds())
-	followed, err := followup.ForBounds(bounds, runs, results, func(jobs []pool.Job) ([]*reports.Result, error) {
+	execute := func(jobs []pool.Job) ([]*reports.Result, error) {
 		results, err := s.executor.pool().Run(ctx, jobs)
 		return results, cmp.Or(err, ctx.Err())
-	})
+	}
+	followed, err := followup.ForBounds(bounds, runs, results, execute)
+	if err == nil && s.output.why {
+		followed, err = followup.ForControls(s.spec, s.output.metrics.rank.value(), runs, followed, execute)
+	}
 	return followed, cmp.Or(err, s.executor.update(runs, results, followed))
 }
 
@@ -95,13 +99,18 @@ func (s *sweep) compare(ctx context.Context) error {
 		}
 	}
 	setMissing(done, slices.Concat(unfinished, s.otherParts))
+	succeeded := err == nil && ctx.Err() == nil
 	incomplete := err != nil && ctx.Err() == nil
 	total := plural(len(runs), "run")
 	err = s.publish(ctx, done, err, fmt.Sprintf("interrupted after %d of %s", len(runs)-len(unfinished), total), func() error {
 		if incomplete && s.output.format.isText() {
 			s.env.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), total))
 		}
-		return s.output.print(s.spec, done)
+		if err := s.output.print(s.spec, done); err != nil || !succeeded {
+			return err
+		}
+		s.output.printWhy(done)
+		return nil
 	})
 	s.noteHistoryFiles(runs, results)
 	if ctx.Err() == nil {

@@ -114,6 +114,21 @@ func (conf *Configuration) Contenders() []Variant {
 	return weak
 }
 
+// LeadingPair returns the contender with the best value, and the best one that it is ahead of, even if a finding withholds that
+// lead. If the contenders have no such pair, it looks among all variants. It returns nil if those have none either.
+func (conf *Configuration) LeadingPair() (leader, rival *Variant) {
+	for _, all := range [][]Variant{conf.Contenders(), slices.SortedStableFunc(slices.Values(conf.Variants), betterFirst)} {
+		for i := 1; i < len(all); i++ {
+			// A variant that has collapsed is behind whatever its value, but only a worse value gives a lead a size.
+			isWorse := !all[i].Undefined && all[0].By.Sign()*all[0].Value.Mean > all[0].By.Sign()*all[i].Value.Mean
+			if isWorse && all[0].IsAheadOf(&all[i]) {
+				return &all[0], &all[i]
+			}
+		}
+	}
+	return nil, nil
+}
+
 // markStaler marks the variants that rank as weaker because of their stale reads.
 func (conf *Configuration) markStaler() {
 	for i := range conf.Variants {

@@ -36,12 +36,20 @@ func (v *Variant) Differs(o *Variant) bool {
 func (v *Variant) Beats(o *Variant) bool { return v.beats(o, Alpha) && v.Supported(*o) }
 
 func (v *Variant) beats(o *Variant, alpha float64) bool {
+	return v.isAhead(o, alpha) && !v.didOtherWork(o)
+}
+
+// IsAheadOf reports whether v has a lead over o that is statistically significant and not negligible. Unlike Beats, it does not
+// ask whether the two are comparable.
+func (v *Variant) IsAheadOf(o *Variant) bool { return v.isAhead(o, Alpha) }
+
+func (v *Variant) isAhead(o *Variant, alpha float64) bool {
 	exclusion := o.Exclusion()
 	if !v.Value.Known() || !exclusion.competes() {
 		return false
 	}
 	ahead := exclusion != NotExcluded || v.By.Sign()*v.Value.Mean > v.By.Sign()*o.Value.Mean && v.Differs(o) && v.leads(o, alpha) && !o.MayCatchUp(v)
-	return ahead && v.Ranked() && !v.didOtherWork(o)
+	return ahead && v.Ranked()
 }
 
 // competes reports whether v can win or lose a comparison. A variant that cannot sustain its load loses to every

@@ -4,10 +4,11 @@ import (
 	"strings"
 
 	"interleave/internal/base/units"
+	"interleave/internal/base/zones"
 	"interleave/reports/render/prose"
 )
 
-// followUps lists the runs that were made to settle a verdict.
+// followUps lists the runs that were made to settle a verdict, or to explain a lead.
 func (t runTables) followUps() string {
 	g := t.Table("changes", "txn/s", "abort rate", "p99", "max", "outcome")
 	g.Names++
@@ -16,6 +17,9 @@ func (t runTables) followUps() string {
 			x := f.Result
 			var changes []string
 			for _, c := range f.Changes {
+				if zones.IsMatrix(c.Value) {
+					c.Value = zones.Label(c.Value)
+				}
 				changes = append(changes, c.Setting+"="+c.Value)
 			}
 			latency := func(ns int64) string { return prose.OrDash(x.Committed, units.Time(ns)) }

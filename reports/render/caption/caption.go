@@ -37,7 +37,7 @@ func IsFile(name string) bool {
 }
 
 // mainKinds has the beginnings of the file names of the figures that answer a question, the most direct answer first.
-var mainKinds = []string{"metric", "throughput", "load-curve-p99", "aborts", "latency", "over-time-commits", "tuned", "pareto"}
+var mainKinds = []string{"why", "metric", "throughput", "load-curve-p99", "aborts", "latency", "over-time-commits", "tuned", "pareto"}
 
 // Main selects the few figures to look at first, given the file names of all in any order. Except for the most direct
 // kind, it takes either all figures of a kind or none.

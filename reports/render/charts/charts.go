@@ -15,6 +15,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/why"
 	"interleave/reports/render/draw"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/overview"
@@ -24,7 +25,7 @@ import (
 
 // Chart is one picture.
 type Chart struct {
-	Kind string // one of Kinds, or "metric NAME" for the chart of a ranking metric other than throughput
+	Kind string // one of Kinds, WhyKind, or "metric NAME" for the chart of a ranking metric other than throughput
 	// Under names the configurations that the chart shows, in a form that is stable between releases. It is "" if
 	// there is no need to tell configurations apart. Caption returns its display form.
 	Under  string
@@ -373,8 +374,8 @@ func (s *Set) allMeasures() (groups []Group) {
 	return slices.Concat(groups, s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation()))
 }
 
-// Selected is like All, but returns only the given Kinds and the chart of the ranking's metric. If kinds is empty, it
-// returns all. If the layout has panels, the charts of the measures are figures of several panels.
+// Selected is like All, but returns only the given Kinds, the chart of the ranking's metric and those of Controls. If kinds is
+// empty, it returns all. If the layout has panels, the charts of the measures are figures of several panels.
 func (s *Set) Selected(kinds []string) []Chart {
 	omitted := func(kind string) bool {
 		return len(kinds) > 0 && !slices.Contains(kinds, kind) && slices.Contains(settingtable.FigureKinds, kind)
@@ -404,6 +405,7 @@ func (s *Set) Selected(kinds []string) []Chart {
 			all[i].remarks = remarks
 		}
 	}
+	all = append(all, s.Controls(why.Stored(s.view.By, s.view.Results))...)
 	countDuplicates(all)
 	return slices.DeleteFunc(all, func(c Chart) bool { return omitted(c.Kind) })
 }

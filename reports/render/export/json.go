@@ -8,13 +8,15 @@ import (
 	"interleave/reports/analysis/gate"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/why"
 	"interleave/reports/finding"
 	"interleave/reports/render/findings"
 	"interleave/reports/render/prose"
 	"interleave/reports/result"
 )
 
-// WriteJSON writes a result file: the runs with their outcomes, their means over seeds, and their crossovers and findings under a ranking.
+// WriteJSON writes a result file: the runs with their outcomes, their means over seeds, and their crossovers, findings and
+// explanations under a ranking.
 func WriteJSON(w io.Writer, by rank.By, results []*result.Result, commit string) error {
 	return WriteFile(w, by, results, result.File{Commit: commit})
 }
@@ -35,6 +37,9 @@ func WriteFile(w io.Writer, by rank.By, results []*result.Result, file result.Fi
 		for _, f := range (findings.Writer{}).Of(rank.Arrange(by, file.Runs)).From(finding.Info) {
 			file.Findings = append(file.Findings, result.Finding{Kind: f.Kind, Severity: f.Severity.String(), Scope: f.Scope, Remedy: f.Remedy, Text: prose.Breakable(f.Text)})
 		}
+	}
+	for _, e := range why.Stored(by, results).Explanations {
+		file.Why = append(file.Why, e.Data())
 	}
 	for _, r := range results {
 		file.Outcomes = append(file.Outcomes, result.Outcome{Kind: r.Outcome().Kind(), Symptoms: r.Outcome().Symptoms()})

@@ -61,7 +61,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		p.Map, winners.Body = winners.Body, ""
 	}
 	p.Sections = []frame.Section{
-		winners, r.namedTables(), r.predictions(), r.classes(), r.metrics(), r.availability(), r.peaks(), r.loadCurves(), r.starvation(),
+		r.causes(), winners, r.namedTables(), r.predictions(), r.classes(), r.metrics(), r.availability(), r.peaks(), r.loadCurves(), r.starvation(),
 		r.distributions(), r.breakdown(), r.reasons(), r.keys(), r.overTime(), r.zones(),
 		clientTimelines(clients), sequences(examples), r.notes(about.Source), r.commands(),
 	}

@@ -10,6 +10,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/analysis/rank"
 	"interleave/reports/analysis/runset"
+	"interleave/reports/analysis/why"
 	"interleave/reports/render/answer"
 	"interleave/reports/render/charts"
 	"interleave/reports/render/frame"
@@ -19,6 +20,7 @@ import (
 	"interleave/reports/render/runtext"
 	"interleave/reports/render/sequence"
 	"interleave/reports/render/summary"
+	"interleave/reports/render/whytext"
 	"interleave/reports/timeline"
 )
 
@@ -93,6 +95,14 @@ func (r *report) withLegend(file string, g charts.Group) template.HTML {
 		return ""
 	}
 	return legend(g.Legend) + r.withData(file, g)
+}
+
+func (r *report) causes() frame.Section {
+	explained := why.Stored(r.Overview.View.By, r.results)
+	if len(explained.Explanations) == 0 {
+		return frame.Section{}
+	}
+	return section("Causes", frame.Parts(whytext.Parts(explained))+grid(r.Controls(explained)...))
 }
 
 func (r *report) namedTables() frame.Section {

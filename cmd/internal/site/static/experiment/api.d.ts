@@ -172,6 +172,7 @@ export interface StartData {
 
 export interface StartParams {
 	link: string
+	why?: boolean
 }
 
 export interface Step {
@@ -242,6 +243,8 @@ export interface View {
 	pages: Array<Page>
 	focus: number
 	failures: Array<Block>
+	has_lead?: boolean
+	why?: Section
 	files: Array<Download>
 	notes?: Array<string>
 	more_notes?: Array<string>

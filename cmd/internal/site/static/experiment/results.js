@@ -19,6 +19,7 @@ export class Results {
 	#onChange
 	#onDownload
 	#onVictim
+	#onWhy
 	/** @type {number | undefined} */
 	#pageIndex
 	#cursor
@@ -29,11 +30,13 @@ export class Results {
 	 * @param {() => void} handlers.onChange
 	 * @param {(file: string) => void} handlers.onDownload
 	 * @param {import('./series.js').OnVictim} handlers.onVictim
+	 * @param {() => void} handlers.onWhy
 	 */
-	constructor({onChange, onDownload, onVictim}) {
+	constructor({onChange, onDownload, onVictim, onWhy}) {
 		this.#onChange = onChange
 		this.#onDownload = onDownload
 		this.#onVictim = onVictim
+		this.#onWhy = onWhy
 		this.#cursor = new Cursor(onChange)
 	}
 
@@ -66,6 +69,10 @@ export class Results {
 			view.answer.TradeOff && h('p', {class: stale ? 'trade-off muted' : 'trade-off'}, withNames(view.answer.TradeOff)),
 			h('div', {class: 'head'}, step.done && !stale && facts(step), status),
 			h('div', {class: 'actions row'},
+				view.has_lead && !view.why && h('button', {
+					type: 'button', class: 'button', id: 'why', disabled: stale || !canExport, onclick: this.#onWhy,
+					title: 'Repeat the leader and its rival with one cost at a time removed',
+				}, 'Why?'),
 				history,
 				menu({label: ['Export', icon('down')], class: 'button', disabled: !canExport},
 					view.files.map(file => this.#downloadButton(file.name, file.label))),
@@ -74,10 +81,12 @@ export class Results {
 			h('div', dimmable('results', stale),
 				renderBlocks(view.failures, view),
 				step.done ? answer(view, mapped ? map : undefined) : h('p', {class: 'card pending'}, 'The answer follows when all runs have finished.'),
+				view.why && h('section', {class: 'why', 'aria-label': view.why.title},
+					h('div', {class: 'card blocks'}, renderBlocks(view.why.blocks, view)), this.#charts(view.why.charts, page)),
 				view.pages.length > 1 && this.#pageSelector(view, page),
 				content(page),
 			),
-			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command + this.#metricFlag(view))),
+			h('div', dimmable('sections', stale), withContents(sections), commandBar(step.command + (view.why ? ' --why' : this.#metricFlag(view)))),
 		]
 	}
 

@@ -6,7 +6,7 @@ import {SavedResults} from '../lib/results.js'
 import {Simulator} from '../lib/simulator.js'
 import {WorkerPool} from './workerpool.js'
 
-/** @import {FinishedJob, Methods, Step} from './api.js' */
+/** @import {FinishedJob, Methods, StartParams, Step} from './api.js' */
 /** @import {CallOptions} from '../lib/simulator.js' */
 
 const redrawIntervalMs = 300
@@ -35,17 +35,17 @@ export class ExperimentRunner {
 
 	/**
 	 * Executes the experiment of a link, and returns its last step.
-	 * @param {string} link
+	 * @param {StartParams} experiment
 	 * @param {(step: Step) => void} onStep receives the earlier steps
 	 * @param {Required<CallOptions>} options
 	 */
-	async run(link, onStep, {signal, onProgress}) {
+	async run(experiment, onStep, {signal, onProgress}) {
 		/** @type {WorkerPool<Methods>} */
 		const pool = new WorkerPool()
 		signal.addEventListener('abort', () => pool.close())
 		this.#finished = undefined
 		try {
-			let step = await this.#coordinator.call('experiment.start', {link}, {onProgress})
+			let step = await this.#coordinator.call('experiment.start', experiment, {onProgress})
 			while (!step.done) {
 				const known = await Promise.all(step.jobs.map(({job}) => this.#cache.get(job)))
 				signal.throwIfAborted()
@@ -100,16 +100,16 @@ export class ExperimentRunner {
 	/**
 	 * Returns a file of an experiment. It executes the experiment first if its results came with the site, or if the
 	 * coordinator's worker has ended since.
-	 * @param {string} link
+	 * @param {StartParams} experiment
 	 * @param {string} file
 	 * @param {Required<CallOptions>} options
 	 */
-	async file(link, file, options) {
+	async file(experiment, file, options) {
 		const download = () => this.#coordinator.call('experiment.download', {file})
-		let content = this.#finished === link ? await download().catch(() => undefined) : undefined
+		let content = this.#finished === experiment.link ? await download().catch(() => undefined) : undefined
 		if (!content) {
 			options.signal.throwIfAborted()
-			await this.run(link, () => {}, options)
+			await this.run(experiment, () => {}, options)
 			content = await download()
 		}
 		return Uint8Array.from(atob(content.data), character => character.charCodeAt(0))

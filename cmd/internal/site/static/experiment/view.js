@@ -36,6 +36,7 @@ class ExperimentView {
 		onChange: () => this.#draw(),
 		onDownload: file => this.#download(file),
 		onVictim: victim => this.#worst.open(victim),
+		onWhy: () => this.#run(this.#ran, null, true),
 	})
 	#worst = new WorstRequestDialog(() => this.#draw())
 	#history = new History(() => this.#draw())
@@ -45,6 +46,7 @@ class ExperimentView {
 	#export = new Task(() => this.#draw())
 
 	#ran = new Link() // the experiment that was last started
+	#explains = false // it goes on to explain its leads
 	/** @type {Step | undefined} what is shown */
 	#step
 	#stepIsCurrent = false // it belongs to the experiment that was last started
@@ -105,17 +107,19 @@ class ExperimentView {
 		} else if (this.#experiment.state === 'done') {
 			toast('These results are up to date.')
 		} else {
-			this.#run(this.#ran)
+			this.#run(this.#ran, null, this.#explains)
 		}
 	}
 
 	/**
 	 * @param {Link} link
 	 * @param {Step | null} first what to show until the simulator has planned the runs, or their precomputed results
+	 * @param {boolean} why
 	 */
-	#run(link, first = null) {
+	#run(link, first = null, why = false) {
 		const continues = this.#stepIsCurrent && link === this.#ran, {metric} = this.#results.selection
 		this.#ran = link
+		this.#explains = why
 		this.#stepIsCurrent = continues || first !== null
 		this.#step = first ?? this.#step
 		this.#export.set(undefined)
@@ -126,7 +130,7 @@ class ExperimentView {
 		}
 		const request = String(metric && link.get('command') === 'run' ? link.with('metric', metric) : link)
 		this.#experiment.run(async options => {
-			const last = await this.#runner.run(request, step => this.#show(step), options)
+			const last = await this.#runner.run({link: request, why}, step => this.#show(step), options)
 			options.signal.throwIfAborted()
 			if (!this.#edited) this.#form.respell(new Link(last.link))
 			this.#ran = new Link(last.link)
@@ -147,7 +151,7 @@ class ExperimentView {
 	#download(file) {
 		this.#export.run(async ({signal, onProgress}) => {
 			onProgress({phase: 'run', fraction: 0})
-			const content = await this.#runner.file(String(this.#ran), file, {signal, onProgress})
+			const content = await this.#runner.file({link: String(this.#ran), why: this.#explains}, file, {signal, onProgress})
 			if (!signal.aborted) download(file, content)
 		})
 	}
