@@ -1,11 +1,14 @@
 package verdicts
 
 import (
+	"context"
 	"encoding/json/v2"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"interleave/internal/base/shell"
 	"interleave/internal/kernel/rng"
@@ -61,7 +64,7 @@ func (d drawer) closedLoop() (c command, scenario string) {
 			"update:20:ops=3;report:1:ops=40,read=1")
 		return c.and(d.one("--distribution uniform", "--distribution uniform --keys 10000", "--theta 0.6")).with("classes", classes), length
 	case kind < 0.52:
-		return c.and(d.one("--workload smallbank", "--workload tpcc --clients 8", "--workload tpcc --workload-param warehouses=12")), ""
+		return c.and(d.one("--workload smallbank --distribution uniform", "--workload smallbank --theta 0.8", "--workload tpcc --clients 8", "--workload tpcc --workload-param warehouses=12")), ""
 	case kind < 0.62:
 		return c.and(d.one("--distribution uniform", "--theta 0.6") + ops + " --regions " + d.one("three-zones", "five-regions")), ""
 	case kind < 0.72:
@@ -76,9 +79,21 @@ func (d drawer) closedLoop() (c command, scenario string) {
 	}
 }
 
-// drawAndRun draws the trial's command, and stores its run in base.json.
-func (t *trial) drawAndRun() error {
-	d := t.draw("command")
+// drawOrdinary draws the trial's command. It replaces one whose own run is so slow that the budget could cover no true value.
+func (t *trial) drawOrdinary() error {
+	const longestRun = 20 * time.Second
+	t.timeout = longestRun
+	defer func() { t.timeout = 0 }()
+	for d := t.draw("command"); ; {
+		if err := t.drawAndRun(d); !errors.Is(err, context.DeadlineExceeded) {
+			return err
+		}
+		t.score.out.Printf("%d:   replaced, because its run takes over %v", t.number, longestRun)
+	}
+}
+
+// drawAndRun draws a command, and stores its run in base.json.
+func (t *trial) drawAndRun(d drawer) error {
 	closed, scenario := d.closedLoop()
 	t.command = closed.and(scenario)
 	if !t.command.hasFault() {
@@ -106,6 +121,9 @@ func (t *trial) drawAndRun() error {
 	}
 	if err := json.Unmarshal(results, &file); err != nil {
 		return err
+	}
+	if len(file.Runs) != 1 {
+		return fmt.Errorf("the command has %d runs, but only one gets true values", len(file.Runs))
 	}
 	runs, err := t.load("base.json")
 	if err != nil {

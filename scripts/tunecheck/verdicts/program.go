@@ -2,8 +2,11 @@ package verdicts
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/csv"
 	"fmt"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -32,18 +35,22 @@ type program struct {
 	dir  string        // the working directory
 	env  []string      // additions to the environment
 	cpu  time.Duration // the CPU time that its processes have used
+	// timeout, unless it is 0, ends a command with context.DeadlineExceeded.
+	timeout time.Duration
 }
 
 // execute returns the verdict and the standard output of a command. Any other exit code is an error.
 func (p *program) execute(args ...string) (verdict, []byte, error) {
 	var messages bytes.Buffer
-	cmd := exec.Command(p.path, args...)
+	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(p.timeout, math.MaxInt64))
+	defer cancel()
+	cmd := exec.CommandContext(ctx, p.path, args...)
 	cmd.Dir = p.dir
 	cmd.Env = append(os.Environ(), p.env...)
 	cmd.Stderr = &messages
 	out, err := cmd.Output()
-	if cmd.ProcessState == nil {
-		return 0, nil, err
+	if cmd.ProcessState == nil || ctx.Err() != nil {
+		return 0, nil, cmp.Or(ctx.Err(), err)
 	}
 	p.cpu += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	v := verdict(cmd.ProcessState.ExitCode())

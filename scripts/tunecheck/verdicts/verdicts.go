@@ -139,7 +139,7 @@ func (j *judge) judgeCommand(number int) error {
 		needed bool
 		do     func() error
 	}{
-		{"base run", true, t.drawAndRun},
+		{"base run", true, t.drawOrdinary},
 		{"truth", bounds || compares || runsNightly, t.findTruths},
 		{"bounds", bounds, t.tryBounds},
 		{"comparisons", compares || runsNightly, func() error { return t.tryComparisons(compares, runsNightly) }},
