@@ -91,6 +91,9 @@ func plausibleRange(m metric.Metric, runs []*result.Result, shorter *Judgement) 
 		below, above := rangeOfPercentile(p, m.Class, runs)
 		low, high = min(low, below), max(high, above)
 	}
+	if m.Unit == metric.Share {
+		high = min(high, 1)
+	}
 	return max(low, 0), high
 }
 
@@ -98,7 +101,9 @@ func plausibleRange(m metric.Metric, runs []*result.Result, shorter *Judgement) 
 func rangeOfRun(m metric.Metric, r *result.Result, shorter *Judgement) (low, high float64) {
 	own, _ := r.Estimate(m.Class, m.Name)
 	value, factor := own.Mean, noiseFactor(m, r)
-	if own.Known() && r.HasInterval() {
+	// A queue that has not settled may look steady for a while if it has more clients.
+	hasInterval := r.HasInterval() && (shorter == nil || !shorter.Decisive.Outcome().Has(outcome.Unstable))
+	if own.Known() && hasInterval {
 		if m.Unit == metric.Share {
 			return stats.WilsonEnds(value, intervalFactor*own.Half)
 		}
@@ -106,7 +111,7 @@ func rangeOfRun(m metric.Metric, r *result.Result, shorter *Judgement) (low, hig
 	}
 	_, isLatency := m.Tail()
 	switch isSettled := !r.Outcome().Has(outcome.NotSteady); {
-	case r.HasInterval():
+	case hasInterval:
 	case shorter != nil && shorter.Value > 0 && value > 0 && (isSettled || value < 2*shorter.Value):
 		// The value may change again by as much as it has, and more.
 		change := max(value/shorter.Value, shorter.Value/value)

@@ -20,8 +20,8 @@ import (
 // These constants size the follow-up runs of one bound on one run. Their cost is counted in simulated messages, which
 // is deterministic, and roughly proportional to CPU time.
 const (
-	lengthFactor  = 3  // each longer run is so many times as long as the previous one
-	clientsFactor = 16 // so many times the clients of a run are ample
+	lengthFactor = 3   // each longer run is so many times as long as the previous one
+	ampleClients = 512 // so many clients are ample, unless the run has chosen over half as many
 
 	// The budget is the lower of these two, except that it always allows one longer run.
 	budgetFactor   = 40 // times the cost of the run itself
@@ -119,12 +119,14 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 		if j.Wanted != nil {
 			return j
 		}
-		if next.Duration != j.Duration {
+		if next.Duration > 2*lengthOf(j.Decisive) {
 			shorter = new(j)
 		}
 		j = judgeTrial(c, r, next, runs, shorter)
 	}
 }
+
+func lengthOf(r *result.Result) time.Duration { return time.Duration(r.WarmupNS + r.WindowNS) }
 
 // cost counts the messages of runs, weighted by the CPU time that they take.
 func cost(runs ...*result.Result) (messages uint64) {
@@ -147,7 +149,7 @@ func judgeTrial(c metric.Comparison, r *result.Result, t Trial, runs []*result.R
 	j := Judgement{Trial: t, Runs: runs}
 	// A run whose value is undefined or invalid spoils the mean. So does one with an event that the bound forbids.
 	for _, run := range runs {
-		j.effort += stats.Ratio(run.WarmupNS+run.WindowNS, r.WarmupNS+r.WindowNS)
+		j.effort += stats.Ratio(lengthOf(run), lengthOf(r))
 		value, defined := c.Metric.Of(run)
 		verdict, why := Judge(c, run)
 		if run != r && run.Verdict.Failed() { // The table does not show this failure, so the verdict must.
@@ -183,20 +185,26 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 	if !mayFollowUp(c, r) {
 		return next, 0
 	}
-	longer := (lengthFactor * time.Duration(j.Decisive.WarmupNS+j.Decisive.WindowNS)).Round(time.Millisecond)
-	// A run that ended before its duration, as a finite workload does, would do so again.
-	mayLengthen := choosesLength(r) && (!c.Metric.Total || forbidsAny(c)) && longer > 2*j.Duration && longer < s.MaxVirtualTime/2
-	withAmpleClients := next // Otherwise, a longer run would search for its clients again.
-	if j.Clients == 0 && choosesClients(s) {
-		withAmpleClients.Clients = min(clientsFactor*s.Clients, s.MaxOpen)
+	length := (lengthOf(j.Decisive) + time.Millisecond - 1).Truncate(time.Millisecond)
+	if j.Duration > 0 {
+		length = j.Duration
+	}
+	maySetLength := choosesLength(r) && s.Warmup < length && lengthFactor*length < s.MaxVirtualTime/2
+	mayLengthen := maySetLength && (!c.Metric.Total || forbidsAny(c))
+	if j.Clients == 0 && choosesClients(s) { // A longer run needs them too, or it would search for its clients again.
+		next.Clients = min(max(ampleClients, 2*s.Clients), s.MaxOpen)
 	}
 	switch {
-	case mayLengthen && (j.endedTooSoon(c) || j.Noisy && lengthReducesNoise(c, r)):
-		withAmpleClients.Duration = longer
-		return withAmpleClients, lengthFactor * cost(j.Runs...)
+	case mayLengthen && (j.endedTooSoon(c) || (j.Noisy || j.wantsClients(c)) && lengthReducesNoise(c, r)):
+		next.Duration = lengthFactor * length
+		return next, lengthFactor * cost(j.Runs...)
 	case j.wantsClients(c):
-		return withAmpleClients, cost(j.Runs...)
+		if maySetLength { // The default length would grow with the clients.
+			next.Duration = length
+		}
+		return next, cost(j.Runs...)
 	}
+	next = j.Trial
 	at := slices.Index(seedCounts, len(j.Runs))
 	if !j.Noisy || !choosesSeed(r) || at == len(seedCounts)-1 {
 		return next, 0

@@ -136,11 +136,11 @@ func TestSettle(t *testing.T) {
 		{"given length", "throughput>900", "", "duration", noisy, Met, "--seed 3"},
 		{"given length and seed", "throughput>900", "", "duration seed", noisy, Met, ""},
 
-		{"growing queue", "p99<500ms", openLoop, "", grows, Missed, "--clients 1600 --add-clients false --duration 4m30s"},
-		{"growing queue, distant bound", "p99<1h", openLoop, "", grows, Inconclusive, "--clients 1600 --add-clients false --duration 4m30s"},
-		{"false trend", "p99<500ms", openLoop, "", levelsOff, Met, "--clients 1600 --add-clients false --duration 30s"},
+		{"growing queue", "p99<500ms", openLoop, "", grows, Missed, "--clients 512 --add-clients false --duration 4m30s"},
+		{"growing queue, distant bound", "p99<1h", openLoop, "", grows, Inconclusive, "--clients 512 --add-clients false --duration 4m30s"},
+		{"false trend", "p99<500ms", openLoop, "", levelsOff, Met, "--clients 512 --add-clients false --duration 30s"},
 		{"trend of given length", "p99<500ms", `,"rate":100`, "duration", levelsOff, Inconclusive, ""},
-		{"few clients limit the concurrency", "max<400ms", openLoop, "seed", thrashes, Missed, "--clients 1600 --add-clients false"},
+		{"few clients limit the concurrency", "max<400ms", openLoop, "seed", thrashes, Missed, "--clients 512 --add-clients false --duration 10s"},
 		{"given clients", "max<400ms", `,"rate":100`, "seed clients", thrashes, Met, ""},
 	} {
 		j, made := settled(t, c.bound, c.spec, strings.Fields(c.given), c.system)
