@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/experiments/followup"
 	"interleave/reports"
 	"interleave/reports/analysis/gate"
 	"interleave/sim"
@@ -44,6 +45,9 @@ func run(t *testing.T, address string) outcome {
 			}
 		}
 		results[i] = simulated[command]
+	}
+	if results, err = followup.ForBounds(l.Bounds(), runs, results, followup.InProcess(t.Context(), sim.Run)); err != nil {
+		t.Fatal(err)
 	}
 	l.Settings = LinkTo(s).Settings
 	return outcome{l.Ran(results).String(), l.Verdict(results), l.Judge(s, results)}
