@@ -87,6 +87,8 @@ func TestKnownComparisonsAreExplained(t *testing.T) {
 			[]string{"the throughput of tapir", "The main cause is round trips", "Not tried: stored procedures (a protocol fixes that)"},
 			why.NoConflicts,
 		},
+		// The rows differ in their load, which no control removes.
+		{"rows: [few = 2pl clients=2, many = 2pl clients=8]\nops: 2\ndistribution: uniform\nrequests: 1500", []string{"many has 2.3", "No control removes most of the lead"}, why.NoConflicts},
 		{"protocol: [calvin, 2pl]\ntheta: 0.9", []string{"calvin has 5.3", "The main cause is conflicts: without conflicts, 2pl leads"}, why.Procedures},
 		{"protocol: [tapir, occ]\ndistribution: uniform", []string{"tapir has 4.", "The main cause is the log: with free log writes, occ leads"}, why.NoConflicts},
 		{

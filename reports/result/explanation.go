@@ -41,7 +41,8 @@ type Control struct {
 	LeaderChanges note.Changes `json:"leader_changes,omitempty"` // the settings that it changes for the leader
 	RivalChanges  note.Changes `json:"rival_changes,omitempty"`  // the settings that it changes for the rival
 	// Effect is what it does to the lead: reverses, removes, reduces, unchanged, increases or unclear. It is failed if a run
-	// was invalid, and ineffective if the cost remained. If it has no runs, the reason is fixed, unsupported, costly or not-run.
+	// was invalid, too-short if a heavy load was not steady, and ineffective if the cost remained. If it has no runs,
+	// the reason is fixed, unsupported, costly or not-run.
 	Effect string `json:"effect"`
 	Cause  bool   `json:"cause"`          // true if it shows that the cost is a cause of the lead
 	Lead   *Lead  `json:"lead,omitempty"` // the lead that remains; absent without valid runs

@@ -39,6 +39,18 @@ func (c Control) Shrinks() bool {
 // IsCause reports whether the control shows a cause of the lead. A heavy load shows only where the lead ends.
 func (c Control) IsCause() bool { return c.Shrinks() && c.Kind != HeavyLoad }
 
+// ExplainsMostOf reports whether the control is a cause that removes at least half of a lead.
+func (c Control) ExplainsMostOf(lead result.Lead) bool {
+	switch {
+	case !c.IsCause() || c.Effect != Reduces:
+		return c.IsCause()
+	case c.Lead.Factor != nil && lead.Factor != nil:
+		return 2*(c.Lead.Factor.Mean-1) <= lead.Factor.Mean-1
+	default:
+		return 2*c.Lead.Difference.Mean <= lead.Difference.Mean
+	}
+}
+
 // controlsOf returns the controls that concern a pair, with the causes first.
 func controlsOf(p Pair) (all []Control) {
 	// Rows at their peaks have different numbers of clients. Once a control has removed their bottleneck, their throughputs
@@ -120,6 +132,9 @@ func newControl(p Pair, d design, changes changer, reference result.Lead) Contro
 		c.Lead.Factor = nil
 	}
 	c.Effect = c.effectOn(reference)
+	if c.Kind == HeavyLoad && (c.Leader.Unsteady() || c.Rival.Unsteady()) {
+		c.Effect = TooShort // Its length is fixed, and its values may be far from those of a steady state.
+	}
 	if c.Kind == NoConflicts && !c.Shrinks() && (isContended(c.Leader) || isContended(c.Rival)) {
 		c.Effect = Ineffective // A table lock, or a class with keys of its own, conflicts among any number of keys.
 	}

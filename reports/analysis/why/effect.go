@@ -21,6 +21,7 @@ const (
 	Unclear   Effect = "unclear"   // it has no confidence interval, and has not changed enough to need none
 
 	Failed      Effect = "failed"      // a run was invalid, as in a livelock
+	TooShort    Effect = "too-short"   // a run under a heavy load has not reached a steady state
 	Ineffective Effect = "ineffective" // the runs still have the cost
 
 	Fixed       Effect = "fixed"       // a protocol fixes the setting

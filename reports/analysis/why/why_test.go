@@ -69,6 +69,22 @@ func TestEffects(t *testing.T) {
 	}
 }
 
+func TestHeavyLoadNeedsASteadyState(t *testing.T) {
+	for _, want := range []Effect{Reverses, TooShort} {
+		results := []*result.Result{run("a", 200, 2), run("b", 100, 1)}
+		for _, r := range results {
+			r.Unfinished = 24
+		}
+		leader, rival := run("a", 100, 1), run("b", 400, 4)
+		if want == TooShort {
+			fake.Unsteady(rival)
+		}
+		if got := controlIn(t, withControl(t, results, HeavyLoad, leader, rival), HeavyLoad); got.Effect != want {
+			t.Errorf("the effect is %s, want %s", got.Effect, want)
+		}
+	}
+}
+
 func TestShareIsNoCause(t *testing.T) {
 	a, b := run("a", 200, 2), run("b", 100, 1)
 	a.Breakdown[wire.PartNetwork], a.Breakdown[wire.PartLockWait] = 4*time.Second, time.Second

@@ -41,7 +41,7 @@ var costWords = map[why.Cost]string{
 
 var effectWords = map[why.Effect]string{
 	why.Reverses: "reversed", why.Removes: "gone", why.Reduces: "smaller", why.Unchanged: "no clear change", why.Increases: "larger",
-	why.Unclear: "too noisy to tell", why.Ineffective: "conflicts remain", why.Failed: "control failed",
+	why.Unclear: "too noisy to tell", why.Ineffective: "conflicts remain", why.Failed: "control failed", why.TooShort: "too short to tell",
 	why.Fixed: "a protocol fixes that", why.Unsupported: "not possible for this workload or metric",
 	why.Costly: "it would take too long", why.NotRun: "these settings do not allow it",
 }
@@ -49,7 +49,10 @@ var effectWords = map[why.Effect]string{
 // Parts returns the text of a report.
 func Parts(r why.Report) (parts []answer.Part) {
 	if r.Leads == 0 {
-		return []answer.Part{{Texts: []string{"No row is significantly ahead of another, so there is no lead to explain."}}}
+		return []answer.Part{{Texts: []string{
+			"The runs show no row to be significantly ahead of another, so there is no lead to explain. " +
+				"More seeds may show one. To compare the values of a swept setting, make them named rows.",
+		}}}
 	}
 	for i := range r.Explanations {
 		e := &r.Explanations[i]
@@ -81,6 +84,8 @@ func sentences(e *why.Explanation) []string {
 	for i, c := range e.Controls {
 		words := controlWords[c.Kind]
 		switch {
+		case c.IsCause() && i == 0 && !c.ExplainsMostOf(e.Lead):
+			all = append(all, fmt.Sprintf("No control removes most of the lead. %s, %s.", prose.Capitalized(condition(c)), remainder(e, c)))
 		case c.IsCause() && i == 0:
 			all = append(all, fmt.Sprintf("The main cause is %s: %s, %s.", words.cause, condition(c), remainder(e, c)))
 		case c.IsCause() && i == 1:
