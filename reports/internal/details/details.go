@@ -95,7 +95,7 @@ func shortDigest(d string) string { return d[:min(len(d), 8)] }
 // allowedAnomalies shows the anomalies of the first run that has any, and that has no isolation or too little for its invariant.
 func (t runTables) allowedAnomalies() string {
 	for _, r := range t.Results {
-		mayExplainInvariant := r.Verdict == result.VerdictInvariant && len(r.Isolation.Anomalies) > 0
+		mayExplainInvariant := r.Verdict == result.VerdictInvariant && len(r.Isolation.Anomalies) > 0 && !runtext.BrokeUsersInvariant(r)
 		if mayExplainInvariant || runset.AnomalousUpperBound(r) && r.Verdict == result.VerdictOK {
 			return t.Wrap("Anomalies of "+t.Name(r)+":") + t.AnomalyExamples(r.Isolation.Anomalies)
 		}

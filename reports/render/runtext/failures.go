@@ -43,10 +43,16 @@ func (w *Writer) FailedRuns() string {
 // its failure. If the result does not say which have violated the level, any of them may have.
 func violations(r *result.Result) []result.Anomaly {
 	prohibited := slices.DeleteFunc(slices.Clone(r.Isolation.Anomalies), func(a result.Anomaly) bool { return !a.Prohibited })
-	if len(prohibited) == 0 && r.Verdict == result.VerdictIsolation {
+	if len(prohibited) == 0 && (r.Verdict == result.VerdictIsolation || BrokeUsersInvariant(r)) {
 		return r.Isolation.Anomalies
 	}
 	return prohibited
+}
+
+// BrokeUsersInvariant reports whether a run failed the invariant of SQL scripts. Unlike that of a built-in workload, it does not
+// name its cause, so the failure shows the allowed anomalies too.
+func BrokeUsersInvariant(r *result.Result) bool {
+	return r.Verdict == result.VerdictInvariant && r.Settings().Workload == "sql"
 }
 
 // AnomalyExamples shows the smallest dependency cycle of each anomaly.
