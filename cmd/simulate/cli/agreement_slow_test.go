@@ -9,7 +9,7 @@ import (
 )
 
 func TestRunsThatLookBetterThanTheyAre(t *testing.T) {
-	sql := "run --protocol postgres --replication none --clients 16 --duration 3s --schema " +
+	sql := "run --protocol postgres --replication none --clients 16 --duration 3s --seed 1 --schema " +
 		saved(t, "schema.sql", "create table seat (id int primary key, sold int); insert into seat values (1, 0);") + " --sql "
 	const impatient = "begin;\nset local lock_timeout = '10ms';\nupdate seat set sold = sold + 1 where id = 1;\n\\sleep 20 ms\ncommit;\n"
 	declines := sql + saved(t, "declines.sql", "begin;\nselect sold from seat;\n\\sleep 20 ms\nrollback;\n")

@@ -83,7 +83,11 @@ func testOutcomes(t *testing.T) {
 			if got := resultFile(t, stored).Outcomes; got[0].Kind != "ok" || got[1].Symptoms[0] != name {
 				t.Errorf("JSON has the outcomes %v", got)
 			}
-			if _, errs, code := command(nil, stored, "report", "-", "--require", c.gate); c.gate != "" && (code != exitFailed || !strings.Contains(errs, "\n  occ: ")) {
+			want := exitFailed
+			if 1<<k == runoutcome.NoRecovery { // A longer run would show when it recovers.
+				want = exitInconclusive
+			}
+			if _, errs, code := command(nil, stored, "report", "-", "--require", c.gate); c.gate != "" && (code != want || !strings.Contains(errs, "\n  occ: ")) {
 				t.Errorf("--require %s: exit %d: %s", c.gate, code, errs)
 			}
 		})

@@ -9,7 +9,7 @@ import (
 
 func TestRequire(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const sweep = "--protocol 2pl,to --distribution uniform --clients 10 --jobs 1 "
+	const sweep = "--protocol 2pl,to --distribution uniform --clients 10 --seed 1 --requests 2000 --jobs 1 "
 	const missed = "MISSED  p99 < 20ms in 1 of 2 runs\n  to: 30.0 ms\nmet     deadlocks = 0 in 2 runs, at worst: 0\n"
 	var n atomic.Int64
 	for _, format := range formats {

@@ -18,7 +18,7 @@ import (
 // near its bound would need any number of runs. A wrong pass is the worse error.
 type margins struct{ met, missed float64 }
 
-// The usualMargins end the follow-up runs, and the lastMargins still give a verdict once their budget is spent.
+// The usualMargins end the follow-up runs, and the lastMargins still give a verdict if no more can be made.
 var usualMargins, lastMargins = margins{1.03, 1.05}, margins{1.2, 1.5}
 
 const (

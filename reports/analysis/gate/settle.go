@@ -54,7 +54,7 @@ type Judgement struct {
 	Low, High float64
 	// OverBudget is set if the verdict is inconclusive because the next trial would cost too much.
 	OverBudget bool
-	// Wanted has the follow-up runs that are needed next, if they are missing. The verdict is then inconclusive.
+	// Wanted has the follow-up runs that are needed next, if they are missing. They may change the verdict.
 	Wanted []note.Changes
 
 	effort float64 // the length of Runs together, as a multiple of that of the run that is judged
@@ -97,19 +97,15 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 		}
 		if estimate == 0 || spent+estimate > budget {
 			// Runs without an event meet a bound of zero, and so must meet any that is higher.
-			hadNoEvent := j.Value == 0 && j.Verdict == Met || forbidsAny(c)
-			if j.Noisy && (hadNoEvent || isClear(c, j, lastMargins)) && !j.wantsClients(c) {
-				j.Noisy = false
-			} else {
-				j.Verdict, j.OverBudget = Inconclusive, true
-			}
+			j.conclude(c, j.Value == 0 && j.Verdict == Met)
+			j.OverBudget = j.Verdict == Inconclusive
 			return j
 		}
 		var runs []*result.Result
 		for _, changes := range next.changes(r.Settings().Seed) {
 			switch run := r.FollowUp(changes); {
 			case run == nil:
-				j.Verdict, j.Wanted = Inconclusive, append(j.Wanted, changes)
+				j.Wanted = append(j.Wanted, changes)
 			case slices.Contains(j.Runs, run):
 				runs = append(runs, run)
 			default:
@@ -117,12 +113,23 @@ func Settle(c metric.Comparison, r *result.Result) Judgement {
 			}
 		}
 		if j.Wanted != nil {
+			j.conclude(c, false)
 			return j
 		}
 		if next.Duration > 2*lengthOf(j.Decisive) {
 			shorter = new(j)
 		}
 		j = judgeTrial(c, r, next, runs, shorter)
+	}
+}
+
+// conclude gives the verdict that stands if no further runs are made. It is inconclusive unless the only doubt is noise, and that is
+// within the lastMargins or accepted.
+func (j *Judgement) conclude(c metric.Comparison, acceptsNoise bool) {
+	if j.Noisy && (acceptsNoise || forbidsAny(c) || isClear(c, *j, lastMargins)) && !j.wantsClients(c) {
+		j.Noisy = false
+	} else {
+		j.Verdict = Inconclusive
 	}
 }
 

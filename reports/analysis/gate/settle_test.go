@@ -52,9 +52,6 @@ func settled(t *testing.T, bound, spec string, given []string, system func(sampl
 		if j.Wanted == nil {
 			return j, made
 		}
-		if j.Verdict != Inconclusive {
-			t.Errorf("%s: the verdict is %d before the follow-up runs", bound, j.Verdict)
-		}
 		for _, changes := range j.Wanted {
 			r = r.WithFollowUp(result.FollowUp{Changes: changes, Result: simulate(changes)})
 			made = append(made, changes.String())
@@ -146,6 +143,26 @@ func TestSettle(t *testing.T) {
 		j, made := settled(t, c.bound, c.spec, strings.Fields(c.given), c.system)
 		if last := strings.Join(made[max(len(made)-1, 0):], ""); j.Verdict != c.want || last != c.made {
 			t.Errorf("%s: verdict %d after %q, want %d after %q", c.name, j.Verdict, made, c.want, c.made)
+		}
+	}
+}
+
+// A report makes no follow-up runs.
+func TestVerdictWithoutTheWantedRuns(t *testing.T) {
+	r := run(`,"extend":"both","max-virtual-time":"1h"`, 10_000, 0, func(r *result.Result) {
+		r.Throughput = 1000
+		r.Confidence.Batches, r.Confidence.Throughput = 20, result.Interval{Mean: 1000, Half: 160}
+	})
+	// The throughput may be 760/s to 1,240/s.
+	for bound, want := range map[string]Verdict{ // order: independent cases
+		"throughput>900": Met, "throughput>950": Inconclusive, "throughput>1100": Missed, "deadlocks=0": Met, "deadlocks/commit<0.00001": Inconclusive,
+	} {
+		bounds, err := metric.Threshold.Parse(result.KnownMetrics(), bound)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if j := Settle(bounds[0], r); j.Verdict != want || j.Wanted == nil {
+			t.Errorf("%s: verdict %d, want %d; wanted runs: %v", bound, j.Verdict, want, j.Wanted)
 		}
 	}
 }

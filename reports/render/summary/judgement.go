@@ -41,7 +41,7 @@ func judgedValue(t metric.Comparison, j regress.Judgement, mayChange func(settin
 		text += ", but that run has the verdict " + string(r.Verdict) + ": " + r.Command
 	case j.Finding != "" && j.Bias == 0:
 		text += ", but that is not valid: " + describeFinding(j)
-	case j.Wanted != nil:
+	case j.Wanted != nil && j.Verdict == gate.Inconclusive:
 		text += ", but only follow-up runs can confirm that; simulate run makes them if it is given the condition"
 	case j.Noisy && !math.IsInf(j.High, 1):
 		text += ", but the true value may be " + formatValue(t.Metric, j.Low) + " to " + formatValue(t.Metric, j.High)
