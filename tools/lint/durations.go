@@ -23,7 +23,7 @@ var fixedDurations = []struct{ reason, names string }{
 		innodb.defaultPurgeDelay netsim.presetLoopback netsim.presetRetransmit replication.defaults fault.ClockJump fault.kinds`},
 	{"a limit on a setting", "netsim.Validate policies.longestWait replica.longestInterval topology.Tick workloads.parseCourseTimes"},
 	{"a conversion of units, or rounding", `netsim.config pgbench.sleepUnits foundationdb.lifetime foundationdb.receive
-		postgres.limits fault.Draw sim.explain sim.meanAge sim.adviseLongerDuration`},
+		postgres.limits fault.Draw sim.explain sim.explainAbortsAlone sim.meanAge sim.adviseLongerDuration`},
 	{"the definition of a fault or a benchmark", "fault.minEcho workloads.courseTimes workloads.Standard workloads.terminalPause"},
 	{"a threshold of a note or a metric", "sim.minOutage foundationdb.remoteRoundTrip foundationdb.backlogChunks"},
 	{"when a run ends, or is checked", `sim.firstPrecisionCheck sim.progressCheckEvery sim.drainTimeout sim.stallTimeout

@@ -49,8 +49,8 @@ func buildSlower(path string, scratch program) error {
 		return fmt.Errorf("cannot plant a loss: %s has no call %s", mainFile, call)
 	}
 	overlay, err := json.Marshal(map[string]map[string]string{"Replace": {
-		mainFile:                      filepath.Join(scratch.dir, "main.go"),
-		"cmd/simulate/cli/planted.go": filepath.Join(scratch.dir, "planted.go"),
+		mainFile: filepath.Join(scratch.dir, "main.go"),
+		filepath.Join(filepath.Dir(mainFile), "planted.go"): filepath.Join(scratch.dir, "planted.go"),
 	}})
 	err = cmp.Or(err,
 		scratch.write("main.go", bytes.Replace(source, []byte(call), []byte("runProcess(runWithPlantedLoss)"), 1)),

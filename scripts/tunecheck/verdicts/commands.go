@@ -116,7 +116,8 @@ func (t *trial) drawAndRun(d drawer) error {
 	}
 	var file struct {
 		Runs []struct {
-			Digest string `json:"digest"`
+			Digest      string `json:"digest"`
+			ClientsUsed int    `json:"clients_used"`
 		} `json:"runs"`
 	}
 	if err := json.Unmarshal(results, &file); err != nil {
@@ -131,6 +132,7 @@ func (t *trial) drawAndRun(d drawer) error {
 	}
 	t.base = runs[0]
 	t.digest = file.Runs[0].Digest
+	t.clientsUsed = file.Runs[0].ClientsUsed
 	return nil
 }
 

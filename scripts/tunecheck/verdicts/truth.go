@@ -44,7 +44,7 @@ type truths struct {
 }
 
 const (
-	ampleClients = 512 // the clients of an open loop in the runs that give its truth
+	ampleClients = 512 // the fewest clients of an open loop in the runs that give its truth
 	queueing     = 50  // the unfinished requests above which the queue of an open loop may be growing
 )
 
@@ -129,7 +129,7 @@ func (t *trial) findTruths() (err error) {
 	warmup := time.Duration(t.base["warmup"])
 	if t.truths.open {
 		// The default lengths rise with the number of clients, so they are fixed at those of the base run.
-		c = c.with("clients", strconv.Itoa(ampleClients)).with("warmup", warmup.String())
+		c = c.with("clients", strconv.Itoa(max(ampleClients, 2*t.clientsUsed))).with("warmup", warmup.String())
 		switch {
 		case c.has("crash") && !c.has("duration"):
 			c = c.with("requests", fmt.Sprintf("%.0f", t.base["committed"])) // Such a run goes on until its outage has ended.

@@ -112,13 +112,14 @@ func (j *judge) parse(args []string) error {
 // trial is one command under judgement.
 type trial struct {
 	*judge
-	program   // the executable to judge, with the command's own directory for files
-	number    int
-	command   command
-	base      values // the command's run as it was drawn
-	digest    string // the digest of that run
-	truths    truths
-	truthWork float64 // the estimated CPU seconds of the runs in truths
+	program     // the executable to judge, with the command's own directory for files
+	number      int
+	command     command
+	base        values // the command's run as it was drawn
+	digest      string // the digest of that run
+	clientsUsed int    // its clients, if it is an open loop that has added any
+	truths      truths
+	truthWork   float64 // the estimated CPU seconds of the runs in truths
 }
 
 // judgeCommand draws one command, and adds its verdicts to the score.
