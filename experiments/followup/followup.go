@@ -110,6 +110,9 @@ func InProcess(ctx context.Context, engine pool.Engine) func([]pool.Job) ([]*rep
 // ForBounds returns the results of the runs with the follow-up runs that their verdicts on the bounds need. After an error, they
 // have those that have finished. execute gets jobs that use the model of Raft where it is exact.
 func ForBounds(bounds metric.Conjunction, runs []spec.Run, results []*reports.Result, execute func([]pool.Job) ([]*reports.Result, error)) ([]*reports.Result, error) {
+	if len(bounds) == 0 {
+		return results, nil
+	}
 	ask := func(results []*reports.Result) (wanted []request, _ error) {
 		results = result.WithLosses(results)
 		for _, bound := range bounds {

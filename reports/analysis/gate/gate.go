@@ -119,7 +119,7 @@ func Bias(m metric.Metric, r *result.Result) outcome.Outcome {
 // for any request to be late, only they show that the committed ones are the fast ones.
 func longUnfinished(r *result.Result, k *result.Class) uint64 {
 	_, unfinished := r.Histograms(k)
-	return longerThan(float64(r.WarmupNS+r.WindowNS)/2, unfinished).Count()
+	return longerThan(float64(lengthOf(r))/2, unfinished).Count()
 }
 
 func longerThan(ns float64, h percentile.Histogram) percentile.Histogram {

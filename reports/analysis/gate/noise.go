@@ -11,8 +11,8 @@ import (
 	"interleave/reports/result"
 )
 
-// This file says whether chance could explain a verdict. Its ranges for a single run are coarse and wide on purpose: they
-// decide only whether follow-up runs are made.
+// This file says whether chance could explain a verdict. Its ranges for a single run are coarse, and err on the
+// wide side, since a range that is too wide only costs follow-up runs.
 
 // margins are the factors by which the true value may lie on the other side of a bound that is met or missed. Without them, a value
 // near its bound would need any number of runs. A wrong pass is the worse error.

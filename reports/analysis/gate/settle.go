@@ -49,7 +49,7 @@ type Judgement struct {
 	Value   float64
 	IsMean  bool
 	Defined bool
-	// Noisy is set if the verdict is inconclusive because the true value may lie anywhere from Low to High.
+	// Noisy is set if the sampling error leaves the verdict open. The true value may lie anywhere from Low to High.
 	Noisy     bool
 	Low, High float64
 	// OverBudget is set if the verdict is inconclusive because the next trial would cost too much.
@@ -198,20 +198,20 @@ func (j *Judgement) nextTrial(c metric.Comparison, r *result.Result) (_ Trial, e
 	}
 	maySetLength := choosesLength(r) && s.Warmup < length && lengthFactor*length < s.MaxVirtualTime/2
 	mayLengthen := maySetLength && (!c.Metric.Total || forbidsAny(c))
+	ample := j.Trial
 	if j.Clients == 0 && choosesClients(s) { // A longer run needs them too, or it would search for its clients again.
-		next.Clients = min(max(ampleClients, 2*s.Clients), s.MaxOpen)
+		ample.Clients = min(max(ampleClients, 2*s.Clients), s.MaxOpen)
 	}
 	switch {
 	case mayLengthen && (j.endedTooSoon(c) || (j.Noisy || j.wantsClients(c)) && lengthReducesNoise(c, r)):
-		next.Duration = lengthFactor * length
-		return next, lengthFactor * cost(j.Runs...)
+		ample.Duration = lengthFactor * length
+		return ample, lengthFactor * cost(j.Runs...)
 	case j.wantsClients(c):
 		if maySetLength { // The default length would grow with the clients.
-			next.Duration = length
+			ample.Duration = length
 		}
-		return next, cost(j.Runs...)
+		return ample, cost(j.Runs...)
 	}
-	next = j.Trial
 	at := slices.Index(seedCounts, len(j.Runs))
 	if !j.Noisy || !choosesSeed(r) || at == len(seedCounts)-1 {
 		return next, 0

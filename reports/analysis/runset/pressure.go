@@ -15,10 +15,15 @@ import (
 func ConflictShare(r *result.Result) float64 {
 	const queue = 2
 	restarts := r.Breakdown.Share(wire.PartBackoff) + r.Breakdown.Share(wire.PartLostAttempts)
-	if r.QueueMean < queue && slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage }) {
+	if r.QueueMean < queue && HasSequencer(r) {
 		return restarts
 	}
 	return restarts + r.Breakdown.Share(wire.PartLockWait)
+}
+
+// HasSequencer reports whether the protocol of a run has single-threaded stages, as one that sequences its transactions does.
+func HasSequencer(r *result.Result) bool {
+	return slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage })
 }
 
 // HighestUtilization returns the utilization of the busiest station. It leaves out log disks, which group commit keeps

@@ -7,6 +7,7 @@ import (
 
 	"interleave/reports/analysis/metric"
 	"interleave/reports/analysis/rank"
+	"interleave/reports/analysis/runset"
 	"interleave/reports/analysis/stats"
 	"interleave/reports/result"
 	"interleave/txnproto/engine/wire"
@@ -101,8 +102,7 @@ func addCosts(shares []Share, v *rank.Variant, sign time.Duration) []Share {
 // ordersInBatches reports whether the protocol has a sequencer, or counts batches. Its requests then wait even without
 // conflicts, and the engine records that as a lock wait.
 func ordersInBatches(r *result.Result) bool {
-	return r.ProtocolExtra["batches"] > 0 ||
-		slices.ContainsFunc(r.Resources.Stations, func(s result.Station) bool { return s.Kind == result.StationStage })
+	return r.ProtocolExtra["batches"] > 0 || runset.HasSequencer(r)
 }
 
 // withShares completes and sorts shares that have only their times.

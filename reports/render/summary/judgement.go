@@ -105,12 +105,12 @@ func describeEvidence(j regress.Judgement) string {
 
 // describeFinding names the finding that invalidates a value, and the classes that never ran if that is the finding.
 func describeFinding(j regress.Judgement) string {
+	if j.Finding != finding.NeverRan {
+		return finding.Mark(j.Finding)
+	}
 	var classes []string
 	for _, c := range caveat.Of(caveat.Side{Runs: []*result.Result{j.Decisive}}).Only(finding.NeverRan) {
 		classes = append(classes, c.Group)
-	}
-	if j.Finding != finding.NeverRan || classes == nil {
-		return finding.Mark(j.Finding)
 	}
 	return "class " + prose.JoinAnd(classes) + " never ran"
 }
